@@ -290,9 +290,11 @@ public final class AccountList {
 
     /// Positive amounts for distinct accounts and assets, in the order of the file.
     ///
-    /// With `beforeGuests`, problems are left for `guests` to report.
+    /// With `beforeGuests`, problems are left for `guests` to report. With `keepsRepeats`, every
+    /// row is an entry of its own.
     public func entries(
-        of rows: [Row], beforeGuests: Bool = false, account: (String) throws -> Address,
+        of rows: [Row], beforeGuests: Bool = false, keepsRepeats: Bool = false,
+        account: (String) throws -> Address,
         asset: (Row) throws -> (AssetID, Asset)
     ) throws -> [Entry] {
         var entries: [Entry] = []
@@ -311,7 +313,7 @@ public final class AccountList {
                 has(.amount) ? try attempt(row) { try amount(.amount, of: row, in: unit) } : nil
             if sum == nil { malformed.insert(row.line) }
             guard let address else { continue }
-            guard let index = positions[id]?[address] else {
+            guard !keepsRepeats, let index = positions[id]?[address] else {
                 positions[id, default: [:]][address] = entries.count
                 let funds = AssetBalance(asset: id, amount: sum ?? .zero)
                 entries.append(Entry(row: row, account: address, funds: funds))

@@ -45,6 +45,7 @@ extension Action {
     public var ballotProposal: ProposalID? {
         if case .castBallot(let cast) = self { return cast.proposal }
         if case .community(.castRanking(let cast)) = self { return cast.proposal }
+        if case .community(.castApproval(let cast)) = self { return cast.proposal }
         if case .committee(.castAllocation(let cast)) = self { return cast.proposal }
         return nil
     }

@@ -71,6 +71,7 @@ enum Actions {
             try Debate.revise(id, to: submission, context, in: &state)
         case .comment(let post): try Debate.comment(post, context, in: &state)
         case .castRanking(let cast): try Governance.cast(cast, context, in: &state)
+        case .castApproval(let cast): try Governance.cast(cast, context, in: &state)
         }
     }
 }

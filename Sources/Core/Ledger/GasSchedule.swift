@@ -36,7 +36,9 @@ public enum GasSchedule {
     static let motionVote: UInt64 = 5_000
     /// For each byte of a motion's content that is encoded and hashed, or read and decoded.
     static let motionByte: UInt64 = 40
-    /// For finding the winners before and after any ballot in an election.
+    /// For checking a bid, and for its dry run apart from what that writes.
+    static let bid: UInt64 = 100_000
+    /// For finding the winners before and after any ballot in a cumulative election.
     static let electionBallot: UInt64 = 60_000
     /// For reading and rewriting a committee's waits, with any ballot on its suspension.
     static let suspensionBallot: UInt64 = 40_000
@@ -89,6 +91,7 @@ public enum GasSchedule {
         switch action {
         case .submitProposal(let draft), .proposeWithDocuments(let draft, _):
             5_000 * UInt64(draft.decisions.count)
+                + bid * UInt64(draft.decisions.fundingRound?.bids.count ?? 0)
         case .community(.propose(let submission, _)), .community(.revise(_, let submission)):
             sizeCost(of: .submitProposal(submission.draft))
                 + 25_000 * UInt64(submission.options.count)

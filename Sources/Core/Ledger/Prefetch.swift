@@ -134,6 +134,7 @@ private struct Prefetch {
             // The commit reads the old value, for its changeset.
             read(.community(.profile(sender)))
         case .castRanking(let cast): readBallot(on: cast.proposal)
+        case .castApproval(let cast): readBallot(on: cast.proposal)
         default: break
         }
     }

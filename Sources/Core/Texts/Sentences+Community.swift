@@ -103,6 +103,29 @@ extension Sentences {
         gov.ranking_incomplete
             The ranking is incomplete.
             - Rank every option and `none` from 1, without gaps. Nothing may tie with `none`.
+        approval.not_alone
+            An approval poll or a funding round must be its proposal's only action.
+            - Submit the other actions in a separate proposal.
+        approval.options
+            A poll needs 2 to 32 options and at most as many winners. A round needs 1 to 32 bids.
+            - Check the list, and allow at least one winner.
+        approval.label
+            The label of option {number} is invalid or a duplicate.
+            - Use 1 to 64 bytes without outer spaces, and do not start with `#`.
+        approval.bid_above_budget
+            Bid {number} exceeds the budget, so it could never win.
+            - Raise the budget, or remove the bid.
+        approval.not_approval
+            Proposal {proposal} is not an approval vote.
+            - `gov show` says how to vote on it.
+        approval.required
+            Proposal {proposal} is an approval vote, so it accepts no plain Yes or split votes.
+            - Name every option that you accept with `gov vote --for`, or vote no or abstain.
+        approval.ballot
+            A ballot must approve 1 to {options} distinct options, in ascending order.
+            - To approve none of them, vote no.
+        approval.none_approved
+            no option had enough approval
 
         """
 }

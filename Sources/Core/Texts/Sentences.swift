@@ -421,7 +421,7 @@ public enum Sentences {
             - See the proposal's conditions.
         gov.outflow_limit
             Spends would come to {outflow} in 30 days; the limit is {limit}.
-            - Spend less, or wait until earlier spends are 30 days old.
+            - Spend less. The limit counts the spends of the last 30 days, and each stream in full.
         gov.mint_limit
             Mints would total {minted} in 30 days; the limit is {limit}, half of the earlier supply.
             - Mint less, or wait until earlier mints are 30 days old.

@@ -65,7 +65,7 @@ extension GovernanceCommand {
                 }
                 let record = votes.map {
                     let answer = RepresentationText(chain: chain, names: names).answer(
-                        $0.second, $0.first.options?.map(\.label) ?? [])
+                        $0.second, $0.first.labels ?? $0.first.options?.map(\.label) ?? [])
                     return Line.field(
                         "voted",
                         "\(answer) on proposal "

@@ -109,9 +109,11 @@ struct NextText {
         }
         guard !proposal.tally.passing else {
             let when = delay == 0 ? "when" : "\(WhenText.span(delay)) after"
-            return proposal.actions.isEmpty
+            return proposal.isPoll
                 ? [] : ["if it passes, it executes \(when) the vote ends"]
         }
+        // The result says what each option needs.
+        guard proposal.tally.approval == nil else { return [] }
         if let election = proposal.election, election.mandate?.met == false {
             return ["it needs more votes for at least \(election.threshold ?? 1) of the candidates"]
         }
@@ -134,9 +136,9 @@ struct NextText {
                 + NextCommand.text(
                     ["gov", "vote", "\(proposal.id)", "--rank=" + order], from: hands)
         }
-        if proposal.election != nil, voters != [] {
-            // A ready-made list would favour its candidates.
-            return "to vote, list your candidates' numbers with commas: "
+        if proposal.takesList, voters != [] {
+            // A ready-made list would favour its options.
+            return "to vote, list every \(proposal.optionNoun) that you accept, with commas: "
                 + NextCommand.text(
                     ["gov", "vote", "\(proposal.id)", "--for", "NUMBERS"], from: hands)
         }
@@ -231,9 +233,15 @@ struct NextText {
         guard let name = proposal.election?.name, proposal.status != .executed,
             proposal.status != .cancelled
         else { return [] }
-        let words = ["gov", "propose", "appoint", printable(name), "--members", "ACCOUNTS"]
+        guard let election = proposal.election else { return [] }
+        let backed = election.candidates.enumerated().filter { $1.votes > .zero }
+            .sorted { ($1.element.votes, $0.offset) < ($0.element.votes, $1.offset) }
+        let leaders = backed.prefix(Int(election.seats ?? 0)).map { printable($1.account) }
+        let members = leaders.isEmpty ? "ACCOUNTS" : leaders.joined(separator: ",")
+        let words = ["gov", "propose", "appoint", printable(name), "--members", members]
+        let offer = leaders.isEmpty ? "members" : "its leaders, or a list that you edit,"
         return [
-            "this election seated nobody; to appoint members instead: " + command(words, proposal)
+            "this election seated nobody; to appoint \(offer) instead: " + command(words, proposal)
         ]
     }
 

@@ -60,7 +60,7 @@ struct OwnWeights {
         let text = RepresentationText(chain: view.chain, names: names)
         guard !isDetailed else {
             let lines = weights.flatMap {
-                text.lines($0.weight, as: $0.name, labels: proposal.labels)
+                text.lines($0.weight, as: $0.name, labels: proposal.ballotLabels)
             }
             guard proposal.totalPower == nil, !lines.isEmpty else { return lines }
             return lines + [
@@ -83,10 +83,10 @@ struct OwnWeights {
     }
 
     private func facts(about weight: WeightJSON, _ text: RepresentationText) -> [String] {
-        let ballot = weight.ballot.map { ["voted \(text.answer($0, proposal.labels))"] }
+        let ballot = weight.ballot.map { ["voted \(text.answer($0, proposal.ballotLabels))"] }
         guard proposal.status == .voting else { return ballot ?? [] }
         let unused = weight.power > .zero ? ["not voted"] : []
-        return (ballot ?? unused + text.represented(weight, labels: proposal.labels))
+        return (ballot ?? unused + text.represented(weight, labels: proposal.ballotLabels))
             + text.exclusions(weight)
     }
 }

@@ -32,10 +32,14 @@ extension GovernanceCommand {
             ) { proposal in
                 let shares = view.shares(proposal.value)
                 // With options or candidates, one share of Yes would say nothing.
-                let hasYes = proposal.labels.isEmpty && proposal.election == nil
+                let hasYes = proposal.labels.isEmpty && !proposal.value.takesList
+                let winners = proposal.tally.approval.map {
+                    "\($0.winners.count) of \($0.votes.count)"
+                }
                 return [
                     "\(proposal.id)", printable(proposal.title),
-                    view.line(proposal.value, isFixed: true), hasYes ? shares?.yes ?? "" : "",
+                    view.line(proposal.value, isFixed: true),
+                    (hasYes ? shares?.yes : winners) ?? "",
                     shares?.turnout ?? "",
                     view.names.brief(proposal.proposer.text), printable(proposal.track),
                     proposal.submittedAtMs.map { String($0.minuteText.prefix(10)) } ?? "",
@@ -76,7 +80,9 @@ extension GovernanceCommand {
             let weights = try await OwnWeights(
                 proposal, accounts, client, chain, home: options.home)
             view.roundsAmounts = options.output.roundsAmounts
+            view.isReview = options.verbose
             let isTable = options.format == .table
+            if isTable { view.firstPreferences = await client.firstPreferences(in: proposal) }
             let depositors =
                 proposal.isOver && isTable
                 ? try await client.list(Routes.deposits, id, limit: 100).map(\.value) : nil

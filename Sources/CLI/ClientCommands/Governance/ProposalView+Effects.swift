@@ -21,42 +21,67 @@ extension ProposalView {
     }
 
     func decisionLines(_ proposal: ProposalJSON, isExecuted: Bool) -> [Line] {
-        var lines: [Line] = []
+        let payments = proposal.actions.flatMap(\.payments)
+        let label = isExecuted ? "paid" : proposal.isOver ? "proposed" : "pays"
+        var (lines, schedule) = ([Line](), "")
         for (index, action) in proposal.actions.enumerated() {
-            guard case .decision(.spend(let payments)) = action else {
-                lines.append(.field("action", text.action(action)))
-                lines += rosterLines(of: action, in: proposal)
-                guard case .contract(.createContract) = action, isExecuted else { continue }
-                let contract = Address(
-                    creator: ModuleID.treasury.address, lane: 0, sequence: proposal.id.value,
-                    actionIndex: UInt16(clamping: index))
-                lines.append(.field("contract", chain.text(contract)))
-                continue
+            if let options = optionLines(of: action, in: proposal) {
+                lines += options
+            } else if case .decision(.spend(let own)) = action, payments.count == 1,
+                let only = own.first
+            {
+                let amount = book.text(only.amount, of: only.asset)
+                lines.append(
+                    .field(
+                        label, "\(amount) from the treasury to \(names.long(only.recipient.text))"))
+            } else if payments.count > 1, !action.payments.isEmpty {
+                if case .decision(.stream(_, let asset, let plan)) = action {
+                    let own = text.schedule(plan, of: asset)
+                    if own != schedule { lines.append(.field("streamed", own)) }
+                    schedule = own
+                } else if !schedule.isEmpty {
+                    lines.append(.field("at once", "without a stream"))
+                    schedule = ""
+                }
+                lines += action.payments.map {
+                    .cells(label, [book.text($0.funds.amount, of: $0.funds.asset), payee($0.to)])
+                }
+            } else {
+                lines +=
+                    [.field("action", text.action(action))] + rosterLines(of: action, in: proposal)
             }
-            let label = isExecuted ? "paid" : proposal.isOver ? "proposed" : "pays"
-            lines += paymentLines(payments, label: label)
+            guard case .contract(.createContract) = action, isExecuted else { continue }
+            let contract = Address(
+                creator: ModuleID.treasury.address, lane: 0, sequence: proposal.id.value,
+                actionIndex: UInt16(clamping: index))
+            lines.append(.field("contract", chain.text(contract)))
         }
-        return lines
+        let totals = payments.map(\.funds).totals.map(withShare).joined(separator: " and ")
+        return lines + (payments.count > 1 ? [.field("total", totals)] : [])
     }
 
-    private func paymentLines(_ payments: [PaymentJSON], label: String) -> [Line] {
-        var totals: [AssetBalance] = []
-        var lines: [Line] = []
-        for payment in payments {
-            totals.add(AssetBalance(asset: payment.asset, amount: payment.amount))
-            let amount = book.text(payment.amount, of: payment.asset)
-            let payee = names.long(payment.recipient.text)
-            lines.append(.field(label, "\(amount) from the treasury to \(payee)"))
+    func payee(_ account: AddressJSON) -> String {
+        isReview ? names.long(account.text) : names.brief(account.text)
+    }
+
+    /// `50 ALT, 5% of the treasury`
+    func withShare(_ funds: AssetBalance) -> String {
+        let balance = treasury[funds.asset].map {
+            " (\(share(funds.amount, of: $0)) of the treasury)"
         }
-        let sums = totals.map { book.text($0.amount, of: $0.asset) }.joined(separator: " and ")
-        return lines + (payments.count > 1 ? [.field("total", sums)] : [])
+        return book.text(funds.amount, of: funds.asset) + (balance ?? "")
     }
 
     /// What a proposal's dry run says. Those of a ranked proposal are in its `optionLines`.
     ///
     /// - Parameter isPresent: whether it was tried now, also if the proposal has ended.
     func dryRunLines(of proposal: ProposalJSON, isPresent: Bool = false) -> [Line] {
-        proposal.options == nil ? runLines(of: proposal, isPresent: isPresent) : []
+        if proposal.isRound, !proposal.isOver, let step = proposal.history.last,
+            step.code == "gov.outflow_wait"
+        {
+            return [.warning(printable(step.reason))]
+        }
+        return proposal.options == nil ? runLines(of: proposal, isPresent: isPresent) : []
     }
 
     func runLines(of proposal: ProposalJSON, isPresent: Bool = false) -> [Line] {
@@ -65,12 +90,19 @@ extension ProposalView {
         let verb = proposal.status == .executed ? "did" : isPast ? "proposed" : "would do"
         var lines = changes(of: proposal).map { Line.field(verb, $0) }
         if run.changesOmitted > 0, !isPast { lines.append(.more("and \(run.changesOmitted) more")) }
-        if !isPresent, proposal.actions.allSatisfy(\.statesItsChanges) { lines = lines.verbose }
+        if !isPresent, proposal.isRound || proposal.actions.allSatisfy(\.statesItsChanges) {
+            lines = lines.verbose
+        }
         guard !isPast else { return lines }
         if let step = proposal.history.last, step.code == "gov.outflow_wait" {
             lines.append(.warning(printable(step.reason)))
         }
-        lines += sideEffectLines(proposal)
+        return lines + sideEffectLines(proposal) + problemLines(of: proposal)
+    }
+
+    func problemLines(of proposal: ProposalJSON) -> [Line] {
+        guard let run = proposal.dryRun else { return [] }
+        var lines: [Line] = []
         if let error = run.error { lines.append(.warning("it would fail now: \(reason(error))")) }
         if let error = run.falseGuard {
             lines.append(.warning("it would expire now: \(reason(error))"))
@@ -150,9 +182,20 @@ extension ProposalView {
 }
 
 extension ActionJSON {
+    /// The payments of a spend, or a stream in full.
+    var payments: [(to: AddressJSON, funds: AssetBalance)] {
+        if case .decision(.stream(let recipient, let asset, let plan)) = self,
+            let total = plan.total
+        {
+            return [(recipient, AssetBalance(asset: asset, amount: total))]
+        }
+        guard case .decision(.spend(let payments)) = self else { return [] }
+        return payments.map { ($0.recipient, AssetBalance(asset: $0.asset, amount: $0.amount)) }
+    }
+
     /// Whether a dry run's changes would only repeat the action's own description.
     fileprivate var statesItsChanges: Bool {
-        if case .decision(.spend) = self { return true }
+        if !payments.isEmpty { return true }
         guard case .decision(.setParameter(_, _, _, _, let old)) = self else { return false }
         return old.wrappedValue != nil
     }

@@ -44,7 +44,7 @@ extension ProposalView {
 
     private func periodLines(_ proposal: ProposalJSON, from opening: Timestamp) -> [Line] {
         let (period, delay) = (proposal.rules.period.value, proposal.rules.delay.value)
-        let hasTimelock = !proposal.actions.isEmpty && delay > 0
+        let hasTimelock = !proposal.isPoll && delay > 0
         let end = opening.advanced(by: period)
         let isDated = hasTimelock && proposal.history.last?.code != "gov.outflow_wait"
         let length =
@@ -58,19 +58,27 @@ extension ProposalView {
 
     private func ruleLines(_ proposal: ProposalJSON, hasVeto: Bool) -> [Line] {
         let rules = proposal.rules
-        let isMajority = 2 * UInt64(rules.approve.numerator) == rules.approve.denominator
-        let approval = isMajority ? "a majority" : "more than \(ratio(rules.approve)) Yes"
-        var lines = [Line.field("needs", "\(ratio(rules.quorum)) turnout and \(approval)")]
-        if rules.minYes.numerator > 0 {
-            // Without abstentions, the first two rules often imply this one.
-            let implied =
-                UInt128(rules.quorum.numerator) * UInt128(rules.approve.numerator)
-                * UInt128(rules.minYes.denominator)
-            let own =
-                UInt128(rules.minYes.numerator) * UInt128(rules.quorum.denominator)
-                * UInt128(rules.approve.denominator)
-            let support = "Yes from at least \(ratio(rules.minYes)) of all voting power"
-            lines.append(Line.more(support).verbose(if: own <= implied))
+        let (quorum, approval, support) = (
+            fraction(rules.quorum), fraction(rules.approve), fraction(rules.minYes)
+        )
+        let isMajority = 2 * approval.part == approval.whole
+        let yes = "Yes from at least \(ratio(rules.minYes)) of all voting power"
+        var lines: [Line]
+        // A Minimum Yes can imply the other two rules and, without abstentions, they often imply it.
+        if support.part * quorum.whole >= quorum.part * support.whole,
+            support.part * approval.whole > approval.part * support.whole
+        {
+            lines = [.field("needs", yes)]
+        } else {
+            let share = isMajority ? "a majority" : "more than \(ratio(rules.approve)) Yes"
+            lines = [.field("needs", "\(ratio(rules.quorum)) turnout and \(share)")]
+            let isImplied =
+                support.part * quorum.whole * approval.whole
+                <= quorum.part * approval.part * support.whole
+            if support.part > 0 { lines.append(Line.more(yes).verbose(if: isImplied)) }
+        }
+        if proposal.election == nil ? proposal.takesList : chain.revision.hasApprovalVotes {
+            lines.append(.more("for each \(proposal.optionNoun) on its own"))
         }
         if hasVeto { lines.append(.more("at most 1/3 Veto").verbose) }
         return lines + [trackLine(proposal)]
@@ -86,8 +94,14 @@ extension ProposalView {
             : "no second call: this proposal needs its full quorum"
     }
 
+    private func fraction(_ ratio: RatioJSON) -> (part: UInt128, whole: UInt128) {
+        (UInt128(ratio.numerator), UInt128(ratio.denominator))
+    }
+
+    /// A percentage, unless it would be rounded.
     private func ratio(_ ratio: RatioJSON) -> String {
-        ratio.denominator == 100
-            ? "\(ratio.numerator)%" : "\(ratio.numerator)/\(ratio.denominator)"
+        let (part, whole) = fraction(ratio)
+        return (part * 10_000).isMultiple(of: whole)
+            ? percentText(part, of: whole) : "\(part)/\(whole)"
     }
 }

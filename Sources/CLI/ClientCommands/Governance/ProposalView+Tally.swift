@@ -10,12 +10,29 @@ extension ProposalView {
     func tallyLines(_ proposal: ProposalJSON) -> [Line] {
         guard let total = proposal.totalPower else { return [] }
         var lines = rankingLines(proposal, total: total) + standingLines(proposal)
+        lines += approvalLines(proposal)
         if let tie = proposal.tieExplanation { lines.append(.field("tie", printable(tie))) }
-        lines += answerLines(proposal.tally)
-        for bar in VoteCount(proposal.tally, total: total).bars {
+        // In an approval vote, each option has its own share of Yes.
+        let isApproval = proposal.tally.approval != nil
+        lines += isApproval ? answerLines(proposal.tally).verbose : answerLines(proposal.tally)
+        for bar in VoteCount(proposal.tally, total: total).bars
+        where !isApproval || bar.kind == .quorum || bar.kind == .veto {
             lines += self.lines(of: bar, proposal)
         }
         return lines + secondCallLines(proposal)
+    }
+
+    /// - Parameter line: a mark that the bar must reach.
+    static func bar(_ part: Amount, of whole: Amount, line: Amount? = nil) -> String {
+        func cells(_ amount: Amount) -> Int {
+            let count = multiplyDividingDown(amount.value, UInt64(barWidth), by: whole.value)
+            return Int(min(count ?? 0, UInt64(barWidth)))
+        }
+        // Rounding must not show a part that is below the line as touching it.
+        let filled = line.map { part < $0 ? min(cells(part), cells($0) - 1) : cells(part) }
+        var bar = (0..<barWidth).map { $0 < filled ?? cells(part) ? "█" : "░" }
+        if let line { bar.insert("|", at: cells(line)) }
+        return bar.joined()
     }
 
     /// Shares of the non-abstaining votes, which decide the result.
@@ -23,12 +40,7 @@ extension ProposalView {
         let answers = [("yes", tally.yes), ("no", tally.no), ("veto", tally.veto)]
         let whole = answers.map(\.1).clampedSum
         let bars = answers.map { name, power in
-            let filled = multiplyDividingDown(power.value, UInt64(Self.barWidth), by: whole.value)
-            let count = Int(filled ?? 0)
-            let bar =
-                String(repeating: "█", count: count)
-                + String(repeating: "░", count: Self.barWidth - count)
-            return Line.cells(name, [bar, share(power, of: whole), rounded(power)])
+            Line.cells(name, [Self.bar(power, of: whole), share(power, of: whole), rounded(power)])
                 .verbose(if: power == .zero)
         }
         let abstentions = "\(rounded(tally.abstain)), counted for the turnout only"

@@ -24,6 +24,13 @@ struct ProposalView {
     /// The motions that an unfinished suspension holds, or can hold.
     var heldMotions: [WaitingMotionJSON] = []
 
+    /// The treasury's balances, for an unfinished proposal with several payments.
+    var treasury: [AssetID: Amount] = [:]
+    /// In a ranked vote, the power that prefers each option most, then `none`.
+    var firstPreferences: [Amount]?
+    /// Whether somebody is about to sign, and so needs to see whole addresses.
+    var isReview = true
+
     /// For amounts that nobody signs, such as voting power.
     var roundsAmounts = false
 
@@ -64,6 +71,10 @@ struct ProposalView {
         let line = line(proposal, isFixed: true)
         guard let shares = shares(proposal), proposal.status == .voting else { return line }
         let tally = proposal.tally
+        if let count = tally.approval {
+            return "\(line) · \(shares.turnout) turnout · \(count.winners.count) of "
+                + "\(count.votes.count) \(proposal.optionNoun)s winning"
+        }
         let prospect = tally.secondCall?.met == true ? ", heading for a second call" : ""
         return "\(line) · \(shares.yes) yes, \(shares.turnout) turnout · "
             + (tally.passing ? "passing" : "not passing" + prospect)
@@ -93,7 +104,10 @@ struct ProposalView {
                     + self.changes(of: proposal.alone(Int($0)))
             } ?? changes(of: proposal)
         let seated = proposal.election?.candidates.filter(\.seated) ?? []
-        let all = seated.map { "seated " + names.long($0.account.text) } + changes
+        let won = proposal.election == nil ? proposal.winners ?? [] : []
+        let all =
+            seated.map { "seated " + names.long($0.account.text) }
+            + won.map { name(of: $0, in: proposal) + " won" } + changes
         return all.isEmpty ? [end] : all.map { "\(end): \($0)" }
     }
 
@@ -110,6 +124,9 @@ struct ProposalView {
         let isVetoed = proposal.status == .vetoed
         guard isVetoed || proposal.status == .rejected, let total = proposal.totalPower else {
             return nil
+        }
+        if proposal.tally.approval != nil, proposal.tally.quorum.met, !isVetoed {
+            return "too few \(proposal.optionNoun)s had enough approval"
         }
         let reasons = VoteCount(proposal.tally, total: total).bars.compactMap { bar in
             !bar.isMet && (bar.kind == .veto) == isVetoed ? bar.text : nil
@@ -252,7 +269,11 @@ extension ProposalView {
             view.committees[address] = try await client.find(Routes.committee, address.text)
             view.names = await view.names.adding(in: view.committees[address], client, chain)
         }
-        if isSubmitted, !proposal.isOver, !proposal.actions.isEmpty {
+        if !proposal.isOver, proposal.actions.flatMap(\.payments).count > 1 || proposal.isRound {
+            let balances = try await client.get(Routes.treasury).balances
+            view.treasury = Dictionary(balances.map { ($0.asset, $0.amount) }) { $1 }
+        }
+        if isSubmitted, !proposal.isOver, !proposal.isPoll {
             view.warnings =
                 (try? await client.unverified(Routes.proposalWarnings, proposal.id))?
                 .unmarked(.advice).warnings ?? []

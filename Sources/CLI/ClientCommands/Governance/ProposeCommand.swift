@@ -16,12 +16,13 @@ struct ProposeCommand: ParsableCommand {
             CommandGroup(
                 name: "Community",
                 subcommands: [
-                    Text.self, Choice.self, Elect.self, Appoint.self, Suspend.self, Describe.self,
+                    Text.self, Poll.self, Choice.self, Elect.self, Appoint.self, Suspend.self,
+                    Describe.self,
                 ]),
             CommandGroup(
                 name: "Treasury",
                 subcommands: [
-                    Spend.self, Budget.self, Grant.self, Vesting.self, Stream.self,
+                    Spend.self, Round.self, Budget.self, Grant.self, Vesting.self, Stream.self,
                     RecallStream.self, CreateAsset.self, Mint.self,
                 ]),
             CommandGroup(

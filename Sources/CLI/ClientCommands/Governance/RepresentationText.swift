@@ -54,7 +54,9 @@ struct RepresentationText {
     func represented(_ weight: WeightJSON, labels: [String]) -> [String] {
         weight.lent.map { part in
             let use = part.votes.map {
-                "voted \(part.allocation.map(shares) ?? Self.answer($0, part.ranks, labels))"
+                "voted "
+                    + (part.approved.map { approvals($0, labels) } ?? part.allocation.map(shares)
+                        ?? Self.answer($0, part.ranks, labels))
             }
             return "\(chain.text(part.power)) delegated to "
                 + "\(names.short(part.representative.text)), who \(use ?? "has not voted")"
@@ -81,7 +83,15 @@ struct RepresentationText {
     }
 
     func answer(_ ballot: BallotJSON, _ labels: [String]) -> String {
-        ballot.allocation.map(shares) ?? Self.answer(ballot.weights, ballot.ranks, labels)
+        ballot.approved.map { approvals($0, labels) } ?? ballot.allocation.map(shares)
+            ?? Self.answer(ballot.weights, ballot.ranks, labels)
+    }
+
+    /// Numbers where the labels would fill the screen, or are addresses.
+    private func approvals(_ options: [UInt8], _ labels: [String]) -> String {
+        let named = options.compactMap { labels.dropFirst(Int($0)).first }.joined(separator: ", ")
+        let numbers = options.map { "#\(Int($0) + 1)" }.joined(separator: ", ")
+        return "for " + (named.isEmpty || named.count > 40 ? numbers : printable(named))
     }
 
     private func shares(_ allocation: [VoteShareJSON]) -> String {

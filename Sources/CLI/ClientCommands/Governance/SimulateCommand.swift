@@ -82,7 +82,7 @@ extension GovernanceCommand {
             func run() async throws {
                 let (client, chain) = try await options.connect()
                 var proposal = try await client.get(Routes.proposal, id).value
-                guard proposal.options == nil else {
+                guard proposal.optionDryRunCount == nil else {
                     return try await showOptions(client, chain)
                 }
                 let run = try await client.get(Routes.dryRun, id, query: [("now", "1")])
@@ -97,20 +97,23 @@ extension GovernanceCommand {
                     return [Line.title("proposal \(id): \(printable(proposal.title)): \(when)")]
                         + view.actionLines(proposal)
                         + view.dryRunLines(of: proposal, isPresent: true)
-                        + (proposal.actions.isEmpty
-                            ? [Line.field("nothing", "a text proposal has no effects")] : [])
+                        + (proposal.isPoll
+                            ? [Line.field("nothing", "a poll has no effects")] : [])
                 }
                 try check(run.value, view)
             }
 
             private func showOptions(_ client: Client, _ chain: ChainInfo) async throws {
-                let answer = try await ProposalView.present(id, client)
+                let answer = try await ProposalView.present(id, client, triesBids: true)
                 let (proposal, runs) = (answer.value, answer.optionDryRuns ?? [])
                 let view = try await ProposalView(chain, home: options.home).knowing(
                     proposal, client)
                 // Once the vote has closed, only the winner's failure matters.
                 let winner = proposal.status == .voting ? nil : proposal.winner
-                let open = winner.flatMap { proposal.alone(Int($0)).dryRun }.map { [$0] } ?? runs
+                let bids = proposal.status == .voting ? nil : proposal.winners
+                let open =
+                    winner.flatMap { proposal.alone(Int($0)).dryRun }.map { [$0] }
+                    ?? bids?.compactMap { runs.dropFirst(Int($0)).first } ?? runs
                 options.output.show(
                     JSON.object(["optionDryRuns": answer.json["optionDryRuns"]]),
                     id: open.allSatisfy(\.ok) ? "ok" : "failing"
@@ -217,10 +220,19 @@ extension GovernanceCommand {
 extension ProposalView {
     /// A proposal with what it would do now in place of what it would have done when the chain last
     /// tried it.
-    static func present(_ id: UInt64, _ client: Client) async throws -> Answered<ProposalJSON> {
+    ///
+    /// - Parameter triesBids: whether to spend a request on each bid of a funding round.
+    static func present(_ id: UInt64, _ client: Client, triesBids: Bool = false) async throws
+        -> Answered<ProposalJSON>
+    {
         let proposal = try await client.get(Routes.proposal, id)
-        guard case .object(let members) = proposal.json, !proposal.isOver else { return proposal }
-        let queries = proposal.options?.indices.map { [("option", String($0))] } ?? [[]]
+        guard case .object(let members) = proposal.json, !proposal.isOver,
+            triesBids || !proposal.value.isRound
+        else { return proposal }
+        let queries =
+            proposal.value.optionDryRunCount.map { (0..<$0).map { [("option", String($0))] } } ?? [
+                []
+            ]
         var runs: [JSON] = []
         for query in queries {
             guard let run = try? await client.get(Routes.dryRun, id, query: [("now", "1")] + query)
@@ -231,7 +243,8 @@ extension ProposalView {
             runs.append(run.json)
         }
         let (name, now) =
-            proposal.options == nil ? ("dryRun", runs[0]) : ("optionDryRuns", .array(runs))
+            proposal.value.optionDryRunCount == nil
+            ? ("dryRun", runs[0]) : ("optionDryRuns", .array(runs))
         return try Answered(.object(members.map { $0.name == name ? .init(name, now) : $0 }))
     }
 }

@@ -41,7 +41,7 @@ extension GovernanceCommand {
                     [
                         names.short($0.voter.text),
                         RepresentationText(chain: chain, names: names).answer(
-                            $0.value, proposal.labels),
+                            $0.value, proposal.ballotLabels),
                         chain.text($0.power), printable($0.reason),
                     ]
                 }
@@ -73,6 +73,7 @@ extension GovernanceCommand {
             guard Set(ballots.map(\.voter)).count == ballots.count,
                 ballots.count >= tally.ballots.value,
                 ElectionForecast(proposal)?.matches(ballots) ?? true,
+                tally.approval?.matches(ballots) ?? true,
                 proposal.options == nil ? sums == expected : sums.reduce(0, +) == tally.cast.value
             else {
                 throw CommandError(
@@ -93,8 +94,12 @@ extension GovernanceCommand {
                 "\($0.candidate.text)="
                     + PercentText.print(basisPoints: $0.weight)
             }
+            let approved = ballot.approved?.map {
+                proposal.ballotLabels.dropFirst(Int($0)).first ?? "#\(Int($0) + 1)"
+            }
             let vote =
                 ballot.ranks.map { Ranking($0).text(labels: proposal.labels) }
+                ?? approved.map { "for " + $0.joined(separator: "; ") }
                 ?? shares?.joined(separator: ",") ?? (answer.contains(",") ? "split" : answer)
             let amounts = [
                 ballot.power, ballot.own, ballot.received, ballot.amounts.yes, ballot.amounts.no,

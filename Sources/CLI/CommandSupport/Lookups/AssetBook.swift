@@ -25,7 +25,9 @@ package struct AssetBook {
     private static let suggestionsMax = 1_000
 
     package let chain: ChainInfo
-    package let entries: [Entry]
+    package private(set) var entries: [Entry]
+    /// Whether `entries` has all of the chain's assets.
+    private var isComplete = false
 
     package init(_ chain: ChainInfo, _ entries: [Entry] = []) {
         self.chain = chain
@@ -43,22 +45,25 @@ package struct AssetBook {
             }
             entries.append(Entry(found))
         }
+        var all: [Entry] = []
         if entries.count < symbols.count {
-            entries += try await client.list(Routes.assets, limit: AssetBook.suggestionsMax)
+            all = try await client.list(Routes.assets, limit: AssetBook.suggestionsMax)
                 .map { Entry($0.value) }
         }
-        self.init(chain, entries)
+        self.init(chain, entries + all)
+        isComplete = (1..<AssetBook.suggestionsMax).contains(all.count)
     }
 
     /// With these assets, as far as the chain has them.
     package func adding(_ assets: [AssetID], _ client: Client) async throws -> AssetBook {
         var seen: Set<AssetID> = []
         let unknown = assets.filter { self[$0] == nil && seen.insert($0).inserted }
-        var entries = entries
+        var book = self
         for id in unknown.prefix(AssetBook.questionsMax) {
-            if let found = try await client.asset(id.description) { entries.append(Entry(found)) }
+            guard let found = try await client.asset(id.description) else { continue }
+            book.entries.append(Entry(found))
         }
-        return AssetBook(chain, entries)
+        return book
     }
 
     /// With the assets that a part of an answer names in its fields.
@@ -130,18 +135,22 @@ package struct AssetBook {
         return AssetBalance(
             asset: entry.id,
             amount: try AmountHint.parse(
-                text, name, symbol: entry.symbol, decimals: entry.decimals))
+                text, name, symbol: symbol, decimals: entry.decimals))
     }
 
+    /// A user token's symbol needs no number while no other token has the same one.
+    ///
     /// - Parameter place: where the symbol was typed, for the error.
     package func entry(_ symbol: String, _ place: String) throws -> Entry {
         if let entry = entries.first(where: { $0.symbol == symbol }) { return entry }
+        let tokens = entries.filter { $0.symbol == "\(symbol)-\($0.id)" }
+        if isComplete, Set(tokens.map(\.id)).count == 1 { return tokens[0] }
         // The program never suggests a token: the nearest may be an imitation.
         let near = nearest(to: symbol, in: entries.map(\.symbol).filter { !$0.contains("-") })
         let list = "`\(NextCommand.text(["asset", "list"]))` lists the assets"
         let hint =
-            if entries.contains(where: { $0.symbol.hasPrefix(symbol + "-") }) {
-                "refer to a user token as \(symbol)-NUMBER; \(list)"
+            if !tokens.isEmpty {
+                "several tokens may have this symbol, so write \(symbol)-NUMBER; \(list)"
             } else if let near, symbol.dropFirst() == near {
                 // Other chains write `ualt` for a millionth, and the same number would be too much.
                 "amounts are in \(near), with decimals if needed, such as 0.001\(near)"

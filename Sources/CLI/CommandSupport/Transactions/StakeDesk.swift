@@ -434,7 +434,7 @@ struct StakeReport {
             .parameterChanged, .stakeReturned, .modulePaused, .moduleResumed, .pauseEnded,
             .streamCreated, .streamClaimed, .streamRecalled, .streamPaid, .streamClosed,
             .invitationCreated, .invitationAccepted, .invitationReturned, .profileChanged,
-            .commentPosted, .revisionPublished, .optionWon, .assetCreated, .minted,
+            .commentPosted, .revisionPublished, .optionWon, .optionsWon, .assetCreated, .minted,
             .upgradeScheduled, .upgradeActivated, .upgradePostponed, .upgradeDropped,
             .upgradeCancelled, .authorityChanged, .accountCreated, .authorityPlanned,
             .changeStopped, .recoveryVoted, .recoveryAgreed, .sessionGranted, .sessionRevoked,

@@ -16,7 +16,22 @@ enum DemoStory {
     /// Votes stay open for days, as they do on a mainnet.
     static let settings =
         ["text", "spendSmall", "spendMedium", "spendLarge", "people"].map { "gov.\($0)Period=5d" }
-        + ["gov.committeeDelay=3d", "gov.executionWindow=14d", "treasury=400000alt"]
+        + [
+            "gov.committeeDelay=3d", "gov.executionWindow=14d", "gov.depositPeriod=14d",
+            "treasury=400000alt",
+        ]
+
+    static let bids = (
+        file: "bids.csv",
+        text: """
+        name,address,amount
+        Dinghy for the sailing school,judy,1400
+        Dust extractor,carol,900
+        Steam box,frank,600
+        Summer party,dave,1100
+
+        """
+    )
 
     /// The story starts this long ago, so that it ends now.
     static var duration: UInt64 {
@@ -128,6 +143,20 @@ enum DemoStory {
                 command("gov vote 6 yes", by: "bob,carol,erin"),
                 command("gov vote 6 no --reason", "Finish the roof first.", by: "heidi"),
             ]), one("gov comment 6 --reply-to 1", "About six years.", by: "dave"),
+            one(
+                "gov propose round 3000alt --csv \(bids.file) --title", "Spring projects", "--body",
+                "Tick every project that you accept. We fund the best that fit the budget.",
+                by: "ivan"),
+            .run([
+                command("gov vote 7 --for 1,2,3", by: "bob,erin,grace"),
+                command("gov vote 7 --for 1,2,4", by: "judy"),
+                command("gov vote 7 --for 2,3", by: "heidi"),
+                // The faucet completes this deposit once a test wallet has staked, so that the
+                // wallet's stake counts in the vote.
+                command(
+                    "gov propose spend carol 350alt --deposit 5alt --title", "Paint the slipway",
+                    "--body", "The rails are rusting. Carol can do it in a weekend.", by: "frank"),
+            ]),
         ]
     }
 

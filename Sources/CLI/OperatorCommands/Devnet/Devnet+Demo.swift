@@ -12,12 +12,14 @@ extension Devnet {
     /// Sends the sample community's transactions through this binary's own commands.
     func playDemo() async throws {
         let steps = DemoStory.steps
+        try DemoStory.bids.text.write(
+            toFile: path + "/" + DemoStory.bids.file, atomically: false, encoding: .utf8)
         defer { Console.showInPlace("") }
         for (index, step) in steps.enumerated() {
             Console.showInPlace(
                 "Creating the sample community: step \(index + 1) of \(steps.count)")
             switch step {
-            case .run(let commands): try run(commands.map(spreadingStake))
+            case .run(let commands): try run(commands.map(localized))
             case .wait(let days):
                 try await warp(by: days * Milliseconds.day)
                 // One block ends a period, and the next opens or executes what waited for that.
@@ -28,10 +30,11 @@ extension Devnet {
         }
     }
 
-    /// The story names one validator, because a devnet may have no more.
-    private func spreadingStake(_ command: [String]) -> [String] {
+    /// The story names one validator, because a devnet may have no more, and knows no directory.
+    private func localized(_ command: [String]) -> [String] {
         let member = DevnetFounder.accounts.firstIndex(of: command.last ?? "") ?? 0
         return command.map { $0 == nodes[0].name ? nodes[member % nodes.count].name : $0 }
+            .map { $0 == DemoStory.bids.file ? path + "/" + $0 : $0 }
     }
 
     private func run(_ commands: [[String]]) throws {

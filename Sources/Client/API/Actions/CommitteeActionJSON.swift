@@ -69,8 +69,8 @@ extension ActionSentences {
         case .withdrawMotion(let id): "Withdraw motion \(id)."
         case .stand(let id, let deposit):
             "Stand in election \(id) with a total deposit of \(native(deposit)). You can lose "
-                + "a fifth of it if you miss the minimum share of the votes, or if voters reject "
-                + "a full list of candidates."
+                + "up to a fifth of it if a full list of candidates seats nobody or, before "
+                + "protocol version 7, if you miss the minimum share of the votes."
         case .withdrawCandidacy(let id): "Withdraw your candidacy in election \(id)."
         case .castAllocation(let id, let hash, let candidates, let shares, let reason):
             "Vote for \(list(shares)) in election \(id)\(ballotDetails(reason, hash)) "

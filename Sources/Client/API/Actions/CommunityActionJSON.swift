@@ -44,6 +44,12 @@ extension ActionSentences {
                 + "The proposal's content hash is \(hash)."
         case .castRanking(let id, let hash, let ranks, let reason):
             "Vote \(Ranking(ranks).text()) on proposal \(id)" + ballotDetails(reason, hash)
+        case .castApproval(let id, let hash, let candidates, let approved, let reason):
+            "Approve only \(candidates.wrappedValue == nil ? "option" : "candidate")"
+                + (approved.count == 1 ? " " : "s ")
+                + approved.map { "\(Int($0) + 1)" }.joined(separator: ", ")
+                + " of proposal \(id)" + ballotDetails(reason, hash)
+                + (candidates.wrappedValue.map { " The candidate list's hash is \($0)." } ?? "")
         }
     }
 

@@ -6,11 +6,11 @@ extension DecisionJSON {
     /// Whether the stake that votes on it must have been there for a while.
     public var concernsTreasury: Bool {
         switch self {
-        case .spend, .stream, .mint, .budget, .grant, .vesting: true
+        case .spend, .stream, .mint, .budget, .grant, .vesting, .fundingRound: true
         case .setParameter(let name, _, _, _, _): name.hasPrefix("treasury.")
         case .recallStream, .createAsset, .returnStake, .upgrade, .cancelUpgrade, .pause, .resume,
             .cancelQueued, .pauseContract, .resumeContract, .describe, .appointCommittee,
-            .electCommittee, .suspendCommittee, .amendCharter:
+            .electCommittee, .suspendCommittee, .amendCharter, .approvalPoll:
             false
         }
     }
@@ -66,6 +66,11 @@ extension ActionSentences {
         case .amendCharter:
             "Amend the charter as the text says, by the constitution track's rules. "
                 + "Nothing executes."
+        case .approvalPoll(let options, let winners):
+            "Choose up to \(winners) of these options by approval: "
+                + options.map { "“\(line($0.label))”" }.joined(separator: ", ")
+                + ". Nothing executes."
+        case .fundingRound(let asset, let budget, let bids): round(of: bids, budget, asset)
         case .appointCommittee(let name, let members, let threshold, let term):
             "Appoint the committee “\(line(name))” \(tenure(term)), replacing any sitting members "
                 + "with \(roster(members, threshold))"
@@ -76,6 +81,15 @@ extension ActionSentences {
             "Suspend the committee “\(line(name))” for 60 days, or until it is seated again. This "
                 + "voids its open motions."
         }
+    }
+
+    private func round(of bids: [BidJSON], _ budget: Amount, _ asset: AssetID) -> String {
+        let parts = bids.map {
+            "“\(line($0.label))”, \(amount($0.amount, asset)) to \(account($0.recipient))"
+                + ($0.over.value == 0 ? "" : " over \(period($0.over))")
+        }
+        return "Spend up to \(amount(budget, asset)) from the treasury on the most approved of "
+            + "these bids: \(parts.joined(separator: "; "))."
     }
 
     private func spend(_ payments: [PaymentJSON]) -> String {
@@ -144,7 +158,7 @@ extension ActionSentences {
 
 extension ScheduleJSON {
     /// Nil if no amount can be so large.
-    fileprivate var total: Amount? {
+    package var total: Amount? {
         switch self {
         case .linear(let amount, _, _, _, _, _, _): amount
         case .tranches(let amount, _): amount.wrappedValue

@@ -72,11 +72,31 @@ extension GovernanceKinds {
     ]
 
     /// From protocol version 7.
-    static let charter: [KindJSON] = [
+    static let polls: [KindJSON] = [
         KindJSON(
             "charter", "amendCharter",
             "Amend the community's charter: `gov propose text --charter`.",
-            .protocol, .constitution, "always", [])
+            .protocol, .constitution, "always", []),
+        KindJSON(
+            "poll", "approvalPoll", "Hold a poll in which several options can win.", .general,
+            .text, "always",
+            [
+                .list("options", "the options", 2...ApprovalTally.optionsMax, [label]),
+                count("winners", "the most options that can win", max: ApprovalTally.optionsMax),
+            ]),
+        KindJSON(
+            "round", "fundingRound", "Fund the most approved bids that fit a budget.", .treasury,
+            nil, "as for a spend of the whole budget",
+            [
+                .asset, .amount("budget", "the most that the winners get together"),
+                .list(
+                    "bids", "the bids", 1...ApprovalTally.optionsMax,
+                    [
+                        label, .account("recipient", "the recipient"),
+                        .amount("amount", "the amount"),
+                        span("over", "the period of a stream; 0 pays at once", required: false),
+                    ]),
+            ]),
     ]
 
     private static let membershipRule =
@@ -88,11 +108,14 @@ extension GovernanceKinds {
         name: "term", type: .duration, description: "the term of office; 0 for no limit",
         unit: "ms", required: false, min: "0", max: String(Committee.termMax))
 
-    private static func count(_ name: String, _ text: String) -> FieldJSON {
-        FieldJSON(
-            name: name, type: .integer, description: text, min: "1", max: String(Roster.membersMax))
+    private static func count(_ name: String, _ text: String, max: Int = Roster.membersMax)
+        -> FieldJSON
+    {
+        FieldJSON(name: name, type: .integer, description: text, min: "1", max: String(max))
     }
 
+    private static let label = text(
+        "label", "a unique name", ProposalOption.labelBytesMax, required: true)
     private static let expires = span("expires", "the time until unspent funds return")
 
     private static func span(_ name: String, _ text: String, required: Bool = true) -> FieldJSON {

@@ -40,8 +40,9 @@ public struct ElectionJSON: Codable, Sendable {
     public let winners: [AddressJSON]
     /// The candidates who are tied for the last seats, which go to the earlier nominations.
     public let tied: [AddressJSON]
-    /// What a leader needs. This and `mandate` are absent before the vote.
+    /// What a leader needs. Absent before the vote.
     public let minimumVotes: Amount?
+    /// Only for a vote that opened before version 7.
     public let mandate: Mandate?
     /// What a new candidate must deposit; absent after the nominations.
     public var minimumDeposit: Amount?
@@ -49,7 +50,7 @@ public struct ElectionJSON: Codable, Sendable {
     /// Absent on a receipt, and for an election that follows the rules of version 4. False from
     /// version 6.
     public let restructures: Bool?
-    /// Absent before the vote, on a receipt, and for a vote that opened before version 6.
+    /// Only for a vote that opened under version 6. Absent on a receipt.
     public let ratification: RatificationJSON?
 
     init?(_ view: ProposalView, _ chain: ChainDescription) {
@@ -58,22 +59,27 @@ public struct ElectionJSON: Codable, Sendable {
         committee = plan.map { chain.text(Committee.address(electedAs: $0.name)) }
         (name, seats, threshold) = (plan?.name, plan?.seats, plan?.threshold)
         term = plan.map { Number($0.term) }
-        candidates = zip(list.candidates, tally?.votes ?? list.candidates.map { _ in 0 }).map {
+        let vote = view.proposal.vote
+        let votes = vote?.approval?.options.map(\.votes) ?? tally?.votes
+        candidates = zip(list.candidates, votes ?? list.candidates.map { _ in 0 }).map {
             Candidate(
                 account: chain.text($0.account), deposit: $0.deposit, votes: Amount($1),
                 seated: $0.wasSeated)
         }
         candidatesHash = list.hash
-        leaders = (tally?.leaders ?? []).compactMap { list.account(at: $0, chain) }
+        let leading = vote?.approval?.leaders(among: vote?.approvedOptions ?? []) ?? tally?.leaders
+        leaders = (leading ?? []).compactMap { list.account(at: $0, chain) }
         (restructures, ratification) = (view.isRestructuring, RatificationJSON(view))
         // A receipt does not record its rules, but both select the same winners if the vote passes.
-        let isOlder = restructures == nil && view.proposal.vote?.isPassing != true
+        let isOlder = restructures == nil && vote?.isPassing != true
         let seated =
-            tally?.winners(of: view.totalPower, minYes: view.row.minYes, keepingAssured: isOlder)
+            vote?.approval?.ranked(vote?.winners ?? [])
+            ?? tally?.winners(of: view.totalPower, minYes: view.row.minYes, keepingAssured: isOlder)
             ?? []
         winners = seated.compactMap { list.account(at: $0, chain) }
-        tied = (tally?.tied(withLastOf: seated) ?? []).compactMap { list.account(at: $0, chain) }
-        minimumVotes = tally.map { Amount($0.minimumVotes) }
+        tied = Self.tied(with: seated.last ?? leading?.last, among: votes ?? [])
+            .compactMap { list.account(at: $0, chain) }
+        minimumVotes = ApprovalTallyJSON(vote)?.needed ?? tally.map { Amount($0.minimumVotes) }
         let needed = MissingPower(.zero, total: view.totalPower, row: view.row).minYes
         mandate = tally.map { tally in
             let lineup = seated.isEmpty ? tally.lineups(keepingAssured: isOlder).first : seated
@@ -83,7 +89,7 @@ public struct ElectionJSON: Codable, Sendable {
         }
     }
 
-    /// The counters, to project how a ballot would change the winners; nil before the vote.
+    /// The counters of a cumulative vote, to project how a ballot would change the winners.
     public var tally: ElectionTally? {
         guard mandate != nil, let seats, let threshold else { return nil }
         var tally = ElectionTally(
@@ -91,11 +97,9 @@ public struct ElectionJSON: Codable, Sendable {
         if ratification != nil { tally.fixedMinimum = minimumVotes?.value }
         return tally
     }
-}
 
-extension ElectionTally {
-    fileprivate func tied(withLastOf winners: [Int]) -> [Int] {
-        guard let last = winners.last ?? leaders.last else { return [] }
+    private static func tied(with last: Int?, among votes: [UInt64]) -> [Int] {
+        guard let last else { return [] }
         let equal = votes.indices.filter { votes[$0] == votes[last] }
         return equal.last == last ? [] : equal
     }

@@ -24,7 +24,7 @@ public struct KindJSON: Codable, Sendable {
     /// Of the newest rules.
     public static let all =
         GovernanceKinds.all + GovernanceKinds.contracts + GovernanceKinds.community
-        + GovernanceKinds.committees + GovernanceKinds.oversight + GovernanceKinds.charter
+        + GovernanceKinds.committees + GovernanceKinds.oversight + GovernanceKinds.polls
 
     init(
         _ kind: String, _ action: String, _ summary: String, _ group: TopicGroup, _ track: Track?,
@@ -144,7 +144,7 @@ public struct KindsJSON: Codable, Sendable {
             + (parameters.revision.hasCommunityFeatures ? GovernanceKinds.community : [])
             + (parameters.revision.hasCommittees ? GovernanceKinds.committees : [])
             + (parameters.revision.overseesCommittees ? GovernanceKinds.oversight : [])
-            + (parameters.revision >= .seven ? GovernanceKinds.charter : [])
+            + (parameters.revision >= .seven ? GovernanceKinds.polls : [])
         conditions = GovernanceKinds.conditions
         draft = Draft(
             titleCharactersMax: 140, bodyBytesMax: Number(ProposalDraft.bodyBytesMax),
@@ -381,6 +381,8 @@ enum GovernanceKinds {
         case .contract(.setKeeper): "set-keeper"
         case .resumeContract: "resume-contract"
         case .community(.amendCharter): "charter"
+        case .community(.approvalPoll): "poll"
+        case .community(.fundingRound): "round"
         case .community(let decision): decision.actionType.rawValue
         case .committee(.appoint): "appoint"
         case .committee(.elect): "election"

@@ -55,6 +55,9 @@ public struct TallyJSON: Codable, Hashable, Sendable {
     /// Only in a ranked vote. The other fields then describe the leader or, without one, the option
     /// with the most support.
     public let ranked: RankedTallyJSON?
+    /// Only in an approval vote. The other fields then count a ballot that approves any option as
+    /// a Yes, and `passing` says whether there are winners.
+    public let approval: ApprovalTallyJSON?
     /// Absent unless the vote is tied.
     public let tie: TieJSON?
 
@@ -81,6 +84,7 @@ public struct TallyJSON: Codable, Hashable, Sendable {
             ?? (view.proposal.status == .executed || Tally.isPassing(tally, total: total, row: row))
         secondCall = SecondCallJSON(vote)
         ranked = RankedTallyJSON(vote)
+        approval = ApprovalTallyJSON(vote)
         tie = TieJSON(vote)
     }
 }
@@ -113,12 +117,15 @@ public struct ProposalJSON: Codable, Sendable {
     public let archive: ArchiveStatusJSON?
     /// In a ranked proposal, the actions of all options. Only the winner's execute.
     public var actions: [ActionJSON]
-    /// This and the next two fields are absent unless the proposal is ranked.
+    /// This and `slates` are absent unless the proposal is ranked.
     public let options: [OptionJSON]?
+    /// One for each ranked option, or for each bid of a funding round.
     public var optionDryRuns: [DryRunJSON]?
     public let slates: [SlateJSON]?
     /// The index of the option that won when a ranked vote last closed.
     public let winner: UInt8?
+    /// The indexes of the options that won when an approval vote last closed; absent for none.
+    public let winners: [UInt8]?
     /// Absent unless the proposal is an election.
     public var election: ElectionJSON?
     /// The election whose winners this vote ratifies. This and the next two fields are absent
@@ -183,12 +190,13 @@ public struct ProposalJSON: Codable, Sendable {
         actions = (content?.decisions ?? []).map { ActionJSON($0, chain) }
         let isRanked = content?.options.isEmpty == false
         options = isRanked ? content?.options.map { OptionJSON($0) } : nil
-        optionDryRuns = isRanked ? view.optionDryRuns.map { DryRunJSON($0, chain, dates) } : nil
+        let runs = view.optionDryRuns.map { DryRunJSON($0, chain, dates) }
+        optionDryRuns = content?.optionDryRunCount ?? 0 > 0 ? runs : nil
         let slates = view.slates.map {
             SlateJSON(account: chain.text($0.account), signersChanged: $0.hasChangedSigners)
         }
         self.slates = isRanked ? slates : nil
-        winner = proposal.winner
+        (winner, winners) = (proposal.winner, proposal.winners.isEmpty ? nil : proposal.winners)
         election = ElectionJSON(view, chain)
         ratifies = if case .ratification(let election) = view.role { election } else { nil }
         suspension = SuspensionJSON(view, chain)
@@ -264,8 +272,10 @@ public struct BallotJSON: Codable, Sendable {
     /// The rank of each option, then of `none`. The weights of such a ballot are a summary: Yes if
     /// it accepts any option, otherwise No.
     public let ranks: [UInt8]?
-    /// How a Yes ballot in an election divides its power.
+    /// How a Yes ballot divides its power in an election that opened before version 7.
     public let allocation: [VoteShareJSON]?
+    /// The indexes of the options, bids or candidates that a Yes ballot in an approval vote ticks.
+    public let approved: [UInt8]?
 
     public init(_ voter: Address, _ ballot: Ballot, _ chain: ChainDescription) {
         self.init(voter, ballot, among: nil, chain)
@@ -285,6 +295,7 @@ public struct BallotJSON: Codable, Sendable {
         reason = ballot.reason
         ranks = ballot.ranking?.ranks
         allocation = candidates?.shares(of: ballot, chain)
+        approved = ballot.approved.isEmpty ? nil : ballot.approved
     }
 }
 

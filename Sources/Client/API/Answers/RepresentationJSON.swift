@@ -50,8 +50,10 @@ public struct WeightJSON: Codable, Sendable {
         @Nullable public var votes: WeightsJSON?
         /// The ranking behind `votes`, in a ranked vote.
         public let ranks: [UInt8]?
-        /// The representative's candidates, in an election.
+        /// The representative's candidates, in an election that opened before version 7.
         public let allocation: [VoteShareJSON]?
+        /// The representative's options, in an approval vote.
+        public let approved: [UInt8]?
     }
 
     public let voter: AddressJSON
@@ -89,7 +91,8 @@ public struct WeightJSON: Codable, Sendable {
                 representative: chain.text(part.lent.representative.account),
                 weight: part.lent.representative.weight, power: Amount(part.lent.power),
                 votes: ballot.map { WeightsJSON($0.weights) }, ranks: ballot?.ranking?.ranks,
-                allocation: candidates?.shares(of: ballot, chain))
+                allocation: candidates?.shares(of: ballot, chain),
+                approved: ballot.flatMap { $0.approved.isEmpty ? nil : $0.approved })
         }
         received = Amount(view.received)
         takenBack = Amount(view.takenBack)

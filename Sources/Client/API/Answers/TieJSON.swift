@@ -10,7 +10,7 @@ public struct TieJSON: Codable, Hashable, Sendable {
     public let decidedBy: String
 
     init?(_ vote: ProposalVote?) {
-        guard let vote else { return nil }
+        guard let vote, vote.approval == nil else { return nil }
         guard let ranked = vote.ranked else {
             let against = UInt128(vote.tally.no) + UInt128(vote.tally.veto)
             guard against > 0, against == vote.tally.yes else { return nil }
@@ -40,7 +40,7 @@ extension ProposalJSON {
 
     /// A receipt keeps no labels.
     func optionText(_ index: UInt8) -> String {
-        let label = options?.dropFirst(Int(index)).first?.label
+        let label = (approvalLabels ?? options?.map(\.label))?.dropFirst(Int(index)).first
         return "\(Int(index) + 1)" + (label.map { " (\($0))" } ?? "")
     }
 }

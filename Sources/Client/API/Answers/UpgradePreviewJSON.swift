@@ -118,6 +118,8 @@ extension Revision {
             ]
         case .seven:
             [
+                "Counts elections by approval, without ratifications: each winner must pass as in "
+                    + "a yes/no vote. Adds funding rounds and polls with several winners.",
                 "Ends second calls for spends and ranked votes: nothing is paid without a full "
                     + "quorum.",
                 "Lets a constitution spend wait for earlier outflow, and a poll amend the charter "

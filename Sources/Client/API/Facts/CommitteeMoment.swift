@@ -76,8 +76,9 @@ package struct CommitteeMoment: Sendable {
 }
 
 extension CommitteeJSON {
-    /// Leaves time for an election on the constitution track, which takes 42 days by default.
-    private static let termLead = 45 * Milliseconds.day
+    /// On the constitution track, an election takes 42 days by default, and an appointment after a
+    /// failed election another 35.
+    private static let termLead = 80 * Milliseconds.day
 
     /// Nil without a running term. The key counts days, because a stall moves the term's end.
     package var termReminder: (key: String, due: Timestamp, moment: CommitteeMoment)? {

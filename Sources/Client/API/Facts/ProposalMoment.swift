@@ -88,7 +88,8 @@ extension ProposalJSON {
         return (end.value - scheduled.value) / max(1, rules.confirm.value / 10)
     }
 
-    private var isPoll: Bool { actions.isEmpty && !title.isEmpty }
+    /// A receipt has neither a title nor actions.
+    private var isKnownPoll: Bool { isPoll && !title.isEmpty }
 
     private func moment(ofStep index: Int) -> ProposalMoment {
         let step = history[index]
@@ -116,7 +117,7 @@ extension ProposalJSON {
 
     private func isAnnounced(_ kind: ProposalMoment.Kind) -> Bool {
         // A poll without a timelock is adopted in the next block.
-        if kind == .proposalPassed { return !isPoll || rules.delay.value > 0 }
+        if kind == .proposalPassed { return !isKnownPoll || rules.delay.value > 0 }
         // Withdrawing is free while a proposal awaits its vote, and nobody has heard of it yet.
         if kind == .proposalEnded { return totalPower != nil || revisions != nil }
         return kind != .awaitingVote
@@ -137,7 +138,7 @@ extension ProposalJSON {
                 election?.ratification == nil || failure != nil
                     ? "Passed, execution delayed" : "Winners need ratification"
             case .proposalExecuted:
-                election != nil ? "Winners seated" : isPoll ? "Adopted" : "Executed"
+                election != nil ? "Winners seated" : isKnownPoll ? "Adopted" : "Executed"
             case .proposalRejected, .proposalEnded:
                 status.text.prefix(1).uppercased() + status.text.dropFirst()
             }
@@ -168,7 +169,9 @@ extension ProposalJSON {
         if [.proposalPassed, .proposalRejected, .proposalExecuted].contains(kind), status != .voting
         {
             sentences += [winner.map { "The winner is option \(optionText($0))." }, tieExplanation]
-            if kind != .proposalRejected { sentences += electionResult(isCurrent: isCurrent) }
+            if kind != .proposalRejected {
+                sentences += electionResult(isCurrent: isCurrent) + approvalResult
+            }
         }
         if [.proposalRejected, .proposalEnded].contains(kind), election != nil,
             status != .cancelled
@@ -191,7 +194,8 @@ extension ProposalJSON {
 
     /// Nil unless a winner has under half of an even share of the votes, and under 5% of all power.
     package var smallSeatWarning: String? {
-        guard let election, let total = totalPower, let seats = election.seats,
+        guard let election, election.mandate != nil, let total = totalPower,
+            let seats = election.seats,
             let least = election.candidates.filter({ election.winners.contains($0.account) })
                 .map(\.votes.value).min(),
             !Ratio(1, 20).isReached(by: least, of: total.value),
@@ -199,6 +203,16 @@ extension ProposalJSON {
         else { return nil }
         let tenths = multiplyDividingDown(least, 1_000, by: total.value) ?? 0
         return "A seat was won with only \(tenths / 10).\(tenths % 10)% of the voting power."
+    }
+
+    private var approvalResult: [String] {
+        guard let winners, let count = tally.approval?.votes.count else { return [] }
+        if let election, let seats = election.seats {
+            let names = election.winners.map(\.text).joined(separator: ", ")
+            return ["\(winners.count) of \(seats) seats are filled.", "Winners: \(names)."]
+        }
+        let names = winners.map(optionText).joined(separator: ", ")
+        return ["\(winners.count) of \(count) \(isPoll ? "options" : "bids") won: \(names)."]
     }
 
     private func electionResult(isCurrent: Bool) -> [String?] {

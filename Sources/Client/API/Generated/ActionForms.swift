@@ -122,6 +122,10 @@ public indirect enum DecisionJSON: Codable, Sendable {
     case describe(name: String, statement: String, link: String)
     /// Puts a poll on the *constitution* track, and executes nothing. Must be the only action.
     case amendCharter
+    /// Executes nothing. Must be the only action.
+    case approvalPoll(options: [PollOptionJSON], winners: UInt8)
+    /// Must be the only action.
+    case fundingRound(asset: AssetID, budget: Amount, bids: [BidJSON])
     case appointCommittee(name: String, members: [AddressJSON], threshold: UInt8, term: Number)
     /// Must be the only action of a draft, whose discussion is the nomination period.
     case electCommittee(name: String, seats: UInt8, threshold: UInt8, term: Number)
@@ -148,6 +152,8 @@ public indirect enum DecisionJSON: Codable, Sendable {
         case vesting
         case describe
         case amendCharter
+        case approvalPoll
+        case fundingRound
         case appointCommittee
         case electCommittee
         case suspendCommittee
@@ -174,6 +180,8 @@ public indirect enum DecisionJSON: Codable, Sendable {
         case .vesting(let recipient, let amount, let cliff, let over): return .community(.vesting(VestingPlan(recipient: try chain.address(recipient, "recipient"), amount: amount, cliff: cliff.value, over: over.value)))
         case .describe(let name, let statement, let link): return .community(.describe(PublicProfile(name: name, statement: statement, link: link)))
         case .amendCharter: return .community(.amendCharter)
+        case .approvalPoll(let options, let winners): return .community(.approvalPoll(ApprovalPoll(options: options.map { $0.value }, winners: winners)))
+        case .fundingRound(let asset, let budget, let bids): return .community(.fundingRound(FundingRound(asset: asset, budget: budget, bids: try bids.reading("bids") { item throws(IntentProblem) in try Bid(item, chain) })))
         case .appointCommittee(let name, let members, let threshold, let term): return .committee(.appoint(Appointment(name: name, roster: Roster(try members.reading("members") { item throws(IntentProblem) in try chain.address(item, "") }, threshold: threshold), term: term.value)))
         case .electCommittee(let name, let seats, let threshold, let term): return .committee(.elect(ElectionPlan(name: name, seats: seats, threshold: threshold, term: term.value)))
         case .suspendCommittee(let name): return .committee(.suspend(name: name))
@@ -226,6 +234,7 @@ public indirect enum CommitteeActionJSON: Codable, Sendable {
     /// Nominates the sender, or raises the sender's deposit to this total.
     case stand(proposal: ProposalID, deposit: Amount)
     case withdrawCandidacy(proposal: ProposalID)
+    /// For elections that opened before version 7.
     case castAllocation(proposal: ProposalID, contentHash: Digest, candidatesHash: Digest, shares: [VoteShareJSON], reason: String)
 
     enum CodingKeys: String, CodingKey, CaseIterable {
@@ -261,8 +270,8 @@ public indirect enum CommitteeActionJSON: Codable, Sendable {
     }
 }
 
-/// Debate, ranked votes, funding, invitations and profiles (<doc:Community>). Durations are in
-/// milliseconds.
+/// Debate, votes with options, funding, invitations and profiles (<doc:Community>). Durations are
+/// in milliseconds.
 public indirect enum CommunityActionJSON: Codable, Sendable {
     /// The asset must be the stream's. With `paidBefore`, the action fails unless the stream has
     /// paid exactly that much so far.
@@ -281,6 +290,7 @@ public indirect enum CommunityActionJSON: Codable, Sendable {
     case reviseProposal(proposal: ProposalID, title: String, body: String, actions: [ActionJSON], conditions: [ConditionJSON], deposit: Amount, documents: [DocumentJSON], options: [OptionJSON])
     case comment(proposal: ProposalID, contentHash: Digest, replyTo: Nullable<Number>, text: String)
     case castRanking(proposal: ProposalID, contentHash: Digest, ranks: [UInt8], reason: String)
+    case castApproval(proposal: ProposalID, contentHash: Digest, candidatesHash: Nullable<Digest>, approved: [UInt8], reason: String)
 
     enum CodingKeys: String, CodingKey, CaseIterable {
         case payFromStream
@@ -294,6 +304,7 @@ public indirect enum CommunityActionJSON: Codable, Sendable {
         case reviseProposal
         case comment
         case castRanking
+        case castApproval
     }
 
     func value(_ chain: ChainDescription) throws(IntentProblem) -> CommunityAction {
@@ -309,6 +320,7 @@ public indirect enum CommunityActionJSON: Codable, Sendable {
         case .reviseProposal(let proposal, let title, let body, let actions, let conditions, let deposit, let documents, let options): return .revise(proposal, ProposalSubmission(ProposalDraft(title: title, body: body, decisions: try actions.reading("actions") { item throws(IntentProblem) in try Decision(item, chain) }, conditions: try conditions.reading("conditions") { item throws(IntentProblem) in try ProposalCondition(item, chain) }, deposit: deposit), documents: documents.map { $0.value }, options: options.map { $0.value }))
         case .comment(let proposal, let contentHash, let replyTo, let text): return .comment(CommentPost(proposal: proposal, contentHash: contentHash, replyTo: replyTo.wrappedValue.map { $0.value }, text: text))
         case .castRanking(let proposal, let contentHash, let ranks, let reason): return .castRanking(RankingCast(proposal: proposal, contentHash: contentHash, ranking: Ranking(ranks), reason: reason))
+        case .castApproval(let proposal, let contentHash, let candidatesHash, let approved, let reason): return .castApproval(ApprovalCast(proposal: proposal, contentHash: contentHash, candidatesHash: candidatesHash.wrappedValue, approved: approved, reason: reason))
         }
     }
 }
@@ -452,6 +464,7 @@ extension ActionJSON {
         case .community(.revise(let proposal, let content)): self = .community(.reviseProposal(proposal: proposal, title: content.draft.title, body: content.draft.body, actions: content.draft.decisions.map { ActionJSON($0, chain) }, conditions: content.draft.conditions.map { ConditionJSON($0, chain) }, deposit: content.draft.deposit, documents: content.documents.map { DocumentJSON($0) }, options: content.options.map { OptionJSON($0) }))
         case .community(.comment(let content)): self = .community(.comment(proposal: content.proposal, contentHash: content.contentHash, replyTo: Nullable(content.replyTo.map { Number($0) }), text: content.text))
         case .community(.castRanking(let content)): self = .community(.castRanking(proposal: content.proposal, contentHash: content.contentHash, ranks: content.ranking.ranks, reason: content.reason))
+        case .community(.castApproval(let content)): self = .community(.castApproval(proposal: content.proposal, contentHash: content.contentHash, candidatesHash: Nullable(content.candidatesHash), approved: content.approved, reason: content.reason))
         case .committee(.create(let name, let content)): self = .committee(.createCommittee(name: name, members: content.members.map { chain.text($0) }, threshold: content.threshold))
         case .committee(.setMembers(let content)): self = .committee(.setMembers(members: content.members.map { chain.text($0) }, threshold: content.threshold))
         case .committee(.dissolve): self = .committee(.dissolveCommittee)
@@ -496,6 +509,8 @@ extension ActionJSON {
         case .community(.vesting(let content)): self = .decision(.vesting(recipient: chain.text(content.recipient), amount: content.amount, cliff: Number(content.cliff), over: Number(content.over)))
         case .community(.describe(let content)): self = .decision(.describe(name: content.name, statement: content.statement, link: content.link))
         case .community(.amendCharter): self = .decision(.amendCharter)
+        case .community(.approvalPoll(let content)): self = .decision(.approvalPoll(options: content.options.map { PollOptionJSON($0) }, winners: content.winners))
+        case .community(.fundingRound(let content)): self = .decision(.fundingRound(asset: content.asset, budget: content.budget, bids: content.bids.map { BidJSON($0, chain) }))
         case .committee(.appoint(let content)): self = .decision(.appointCommittee(name: content.name, members: content.roster.members.map { chain.text($0) }, threshold: content.roster.threshold, term: Number(content.term)))
         case .committee(.elect(let content)): self = .decision(.electCommittee(name: content.name, seats: content.seats, threshold: content.threshold, term: Number(content.term)))
         case .committee(.suspend(let name)): self = .decision(.suspendCommittee(name: name))

@@ -122,6 +122,8 @@ public indirect enum EventJSON: Codable, Sendable {
     case revisionPublished(proposal: ProposalID, number: Number, contentHash: Digest)
     /// The option is an index, counted from 0.
     case optionWon(proposal: ProposalID, option: UInt8)
+    /// An approval vote passed. The options are indexes, counted from 0 and ascending.
+    case optionsWon(proposal: ProposalID, options: [UInt8])
     /// A committee was created or seated, changed its members, or lost one by resignation.
     case membersChanged(committee: AddressJSON, name: String, elected: Bool, members: [AddressJSON], threshold: UInt8, termEnd: Nullable<TimeJSON>, termEndMs: Nullable<Timestamp>, removed: [AddressJSON], voided: [MotionID])
     case committeeDissolved(committee: AddressJSON)
@@ -227,6 +229,7 @@ public indirect enum EventJSON: Codable, Sendable {
         case commentPosted
         case revisionPublished
         case optionWon
+        case optionsWon
         case membersChanged
         case committeeDissolved
         case motionOpened
@@ -320,6 +323,7 @@ public indirect enum EventJSON: Codable, Sendable {
         case .community(.commented(let content)): self = EventJSON(commentPosted: content, chain)
         case .community(.revised(let revision)): self = EventJSON(revisionPublished: revision, chain)
         case .community(.optionWon(let proposal, let option)): self = .optionWon(proposal: proposal, option: option)
+        case .community(.optionsWon(let proposal, let options)): self = .optionsWon(proposal: proposal, options: options)
         case .committee(.membersChanged(let content)): self = .membersChanged(committee: chain.text(content.committee), name: content.name, elected: content.isElected, members: content.roster.members.map { chain.text($0) }, threshold: content.roster.threshold, termEnd: Nullable(content.termEnd.map { TimeJSON(dates.date(of: $0)) }), termEndMs: Nullable(content.termEnd.map { dates.date(of: $0) }), removed: content.removed.map { chain.text($0) }, voided: content.voided)
         case .committee(.dissolved(let committee)): self = .committeeDissolved(committee: chain.text(committee))
         case .committee(.motionOpened(let motion, let committee, let author, let contentHash, let expiry, let title)): self = .motionOpened(motion: motion, committee: chain.text(committee), author: chain.text(author), contentHash: contentHash, expires: TimeJSON(dates.date(of: expiry)), expiresMs: dates.date(of: expiry), title: title)

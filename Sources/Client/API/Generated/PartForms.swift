@@ -100,6 +100,44 @@ extension OptionJSON {
     public var value: ProposalOption { ProposalOption(label, actionCount: actionCount) }
 }
 
+public struct PollOptionJSON: Codable, Hashable, Sendable {
+    public let label: String
+}
+
+extension PollOptionJSON {
+    public init(_ value: PollOption) {
+        label = value.label
+    }
+}
+
+extension PollOptionJSON {
+    public var value: PollOption { PollOption(label) }
+}
+
+/// A request for a part of a funding round's budget.
+public struct BidJSON: Codable, Hashable, Sendable {
+    public let label: String
+    public let recipient: AddressJSON
+    public let amount: Amount
+    /// The milliseconds over which the amount is streamed; 0 pays it at once.
+    public let over: Number
+}
+
+extension BidJSON {
+    public init(_ value: Bid, _ chain: ChainDescription) {
+        label = value.label
+        recipient = chain.text(value.recipient)
+        amount = value.amount
+        over = Number(value.over)
+    }
+}
+
+extension Bid {
+    init(_ json: BidJSON, _ chain: ChainDescription) throws(IntentProblem) {
+        self.init(json.label, recipient: try chain.address(json.recipient, "recipient"), amount: json.amount, over: json.over.value)
+    }
+}
+
 /// One part of a grant.
 public struct MilestoneJSON: Codable, Hashable, Sendable {
     public let label: String

@@ -35,11 +35,32 @@ extension Action {
         return .community(.castRanking(cast))
     }
 
-    /// Nil if the proposal is not an election.
+    /// A ballot in an approval vote: an election, a funding round or a poll.
+    ///
+    /// - Parameter options: the indexes of the candidates, bids or labels, counted from 0.
+    public static func approve(
+        _ options: Set<UInt8>, on proposal: ProposalJSON, reason: String = ""
+    ) -> Action {
+        let cast = ApprovalCast(
+            proposal: proposal.id, contentHash: proposal.contentHash,
+            candidatesHash: proposal.election?.candidatesHash, approved: options.sorted(),
+            reason: reason)
+        return .community(.castApproval(cast))
+    }
+
+    /// A ballot for candidates by address. An approval vote gives each the whole power, whatever
+    /// its weight. Nil if the proposal is not an election, or an approval vote lacks a candidate.
     public static func elect(
         _ shares: [VoteShare<Address>], in proposal: ProposalJSON, reason: String = ""
     ) -> Action? {
         guard let election = proposal.election else { return nil }
+        if proposal.tally.approval != nil {
+            let indexes = shares.compactMap { share in
+                election.candidates.firstIndex { $0.account.names(share.candidate) }
+            }
+            guard indexes.count == shares.count else { return nil }
+            return approve(Set(indexes.map(UInt8.init(clamping:))), on: proposal, reason: reason)
+        }
         let cast = AllocationCast(
             proposal: proposal.id, contentHash: proposal.contentHash,
             candidatesHash: election.candidatesHash,
@@ -63,5 +84,12 @@ extension Action {
 
     public static func execute(_ motion: MotionJSON) -> Action {
         .committee(.execute(motion.id, contentHash: motion.contentHash))
+    }
+}
+
+extension AddressJSON {
+    fileprivate func names(_ address: Address) -> Bool {
+        // The last `1` separates the chain's prefix from the data.
+        text == address.text(prefix: String(text[..<(text.lastIndex(of: "1") ?? text.endIndex)]))
     }
 }

@@ -73,10 +73,10 @@ extension StateRoutes {
         let state = await node.state()
         let view = try proposal(path, over: state)
         let id = view.proposal.id
-        let option = Int(
-            clamping: try query.integer("option") ?? UInt64(view.proposal.winner ?? 0))
-        var run = view.dryRun(of: option)
-        if isNow {
+        let chosen = try query.integer("option")
+        let option = Int(clamping: chosen ?? UInt64(view.proposal.winner ?? 0))
+        var run = (chosen == nil ? view.dryRun : nil) ?? view.dryRun(of: option)
+        if isNow, !view.proposal.status.isFinal {
             let block = BlockContext(after: status, at: status.timestamp, over: state)
             (run, _) = await inTurn {
                 let run = GovernanceQueries.dryRunNow(

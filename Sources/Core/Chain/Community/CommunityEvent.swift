@@ -12,7 +12,7 @@ extension CommunityEvent {
             [account]
         case .commented(let comment): [comment.header.author]
         case .revised(let revision): [revision.content.proposer]
-        case .optionWon: []
+        case .optionWon, .optionsWon: []
         }
     }
 }

@@ -35,6 +35,13 @@ public enum CommunityRejection: Error, Hashable, Sendable {
     case notRanked(ProposalID)
     case rankingRequired(ProposalID)
     case rankingIncomplete
+    case approvalNotAlone
+    case approvalOptions
+    case approvalLabel(number: UInt64)
+    case bidAboveBudget(number: UInt64)
+    case notApproval(ProposalID)
+    case approvalRequired(ProposalID)
+    case approvalInvalid(options: UInt64)
 
     var reason: Reason {
         switch self {
@@ -80,6 +87,14 @@ public enum CommunityRejection: Error, Hashable, Sendable {
         case .notRanked(let id): Reason("gov.not_ranked", ["proposal": .proposal(id)])
         case .rankingRequired(let id): Reason("gov.ranking_required", ["proposal": .proposal(id)])
         case .rankingIncomplete: Reason("gov.ranking_incomplete")
+        case .approvalNotAlone: Reason("approval.not_alone")
+        case .approvalOptions: Reason("approval.options")
+        case .approvalLabel(let number): Reason("approval.label", ["number": .number(number)])
+        case .bidAboveBudget(let number):
+            Reason("approval.bid_above_budget", ["number": .number(number)])
+        case .notApproval(let id): Reason("approval.not_approval", ["proposal": .proposal(id)])
+        case .approvalRequired(let id): Reason("approval.required", ["proposal": .proposal(id)])
+        case .approvalInvalid(let count): Reason("approval.ballot", ["options": .number(count)])
         }
     }
 

@@ -1,7 +1,7 @@
 import Codec
 
 extension ElectionPlan {
-    /// Cumulative voting gives minorities seats, so only a majority of the seats may act.
+    /// Only a majority of the seats may act.
     public var hasValidSeats: Bool {
         seats <= Roster.membersMax && threshold <= seats && threshold > seats / 2
     }

@@ -1,6 +1,6 @@
 import Codec
 
-/// The running count of an election (<doc:Committees#Counting>).
+/// The running count of a cumulative election, which opened before protocol version 7.
 public struct ElectionTally: CanonicalCodable, Hashable, Sendable {
     public let seats: UInt8
     public let threshold: UInt8
@@ -45,6 +45,10 @@ public struct ElectionTally: CanonicalCodable, Hashable, Sendable {
         if let fixedMinimum { return fixedMinimum }
         let divisor = 4 * UInt128(max(seats, 1))
         return max(1, UInt64(clamping: (total + divisor - 1) / divisor))
+    }
+
+    public func isBelowMinimum(_ index: Int) -> Bool {
+        votes.indices.contains(index) && votes[index] < minimumVotes
     }
 
     /// The candidates with the most votes and the minimum share, most votes first. A tie goes to

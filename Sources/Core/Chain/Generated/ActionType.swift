@@ -53,6 +53,7 @@ public enum ActionType: String, CaseIterable, Sendable {
     case reviseProposal
     case comment
     case castRanking
+    case castApproval
     case createCommittee
     case setMembers
     case dissolveCommittee
@@ -84,6 +85,8 @@ public enum ActionType: String, CaseIterable, Sendable {
     case vesting
     case describe
     case amendCharter
+    case approvalPoll
+    case fundingRound
     case appointCommittee
     case electCommittee
     case suspendCommittee
@@ -140,6 +143,7 @@ public enum ActionType: String, CaseIterable, Sendable {
         case .reviseProposal: ActionDefinition(since: .three, places: [.transaction, .motion], permission: nil, traits: [], gas: 50_000, activity: [.votes], pausedBy: nil)
         case .comment: ActionDefinition(since: .three, places: [.transaction, .motion], permission: .vote, traits: [], gas: 10_000, activity: [.votes], pausedBy: nil)
         case .castRanking: ActionDefinition(since: .three, places: [.transaction, .motion], permission: .vote, traits: [.isRepeatable], gas: 30_000, activity: [.votes], pausedBy: nil)
+        case .castApproval: ActionDefinition(since: .seven, places: [.transaction, .motion], permission: .vote, traits: [.isRepeatable], gas: 30_000, activity: [.votes], pausedBy: nil)
         case .createCommittee: ActionDefinition(since: .four, places: [.transaction], permission: nil, traits: [.createsAddress, .hasVaryingGas], gas: 40_000, activity: [.votes], pausedBy: nil)
         case .setMembers: ActionDefinition(since: .four, places: [.motion], permission: nil, traits: [.isRepeatable, .hasVaryingGas], gas: 40_000, activity: [.votes], pausedBy: nil)
         case .dissolveCommittee: ActionDefinition(since: .four, places: [.motion], permission: nil, traits: [.hasVaryingGas], gas: 200_000, activity: [.votes], pausedBy: nil)
@@ -171,6 +175,8 @@ public enum ActionType: String, CaseIterable, Sendable {
         case .vesting: ActionDefinition(since: .three, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .describe: ActionDefinition(since: .three, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .amendCharter: ActionDefinition(since: .seven, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
+        case .approvalPoll: ActionDefinition(since: .seven, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
+        case .fundingRound: ActionDefinition(since: .seven, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .appointCommittee: ActionDefinition(since: .four, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .electCommittee: ActionDefinition(since: .four, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .suspendCommittee: ActionDefinition(since: .six, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
@@ -321,6 +327,7 @@ extension CommunityAction {
         case .revise: .reviseProposal
         case .comment: .comment
         case .castRanking: .castRanking
+        case .castApproval: .castApproval
         }
     }
 }
@@ -333,6 +340,8 @@ extension CommunityDecision {
         case .vesting: .vesting
         case .describe: .describe
         case .amendCharter: .amendCharter
+        case .approvalPoll: .approvalPoll
+        case .fundingRound: .fundingRound
         }
     }
 }

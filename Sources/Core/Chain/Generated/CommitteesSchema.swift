@@ -23,6 +23,7 @@ public enum CommitteeAction: CanonicalCodable, Hashable, Sendable {
     /// Nominates the sender, or raises the sender's deposit to this total.
     case stand(ProposalID, deposit: Amount)
     case withdrawCandidacy(ProposalID)
+    /// For elections that opened before version 7.
     case castAllocation(AllocationCast)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
@@ -845,6 +846,7 @@ extension SeatingTerms {
 /// The part that a vote plays in the oversight of committees, decided when it opens. It has its own
 /// record, so that older clients can still decode the proposal.
 public enum OversightRole: CanonicalCodable, Hashable, Sendable {
+    /// From version 7, also an election.
     case appointment
     case election(isRegular: Bool, ratification: ProposalID?)
     case ratification(election: ProposalID)

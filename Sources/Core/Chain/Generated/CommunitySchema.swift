@@ -4,8 +4,8 @@
 import Codec
 import Cryptography
 
-/// Debate, ranked votes, funding, invitations and profiles (<doc:Community>). Durations are in
-/// milliseconds.
+/// Debate, votes with options, funding, invitations and profiles (<doc:Community>). Durations are
+/// in milliseconds.
 public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
     /// The asset must be the stream's. With `paidBefore`, the action fails unless the stream has
     /// paid exactly that much so far.
@@ -24,6 +24,7 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
     case revise(ProposalID, ProposalSubmission)
     case comment(CommentPost)
     case castRanking(RankingCast)
+    case castApproval(ApprovalCast)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         try self.init(tag: reader.readULEB128(), from: &reader)
@@ -42,6 +43,7 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
         case 8: self = .revise(try ProposalID(from: &reader), try ProposalSubmission(from: &reader))
         case 9: self = .comment(try CommentPost(from: &reader))
         case 10: self = .castRanking(try RankingCast(from: &reader))
+        case 11: self = .castApproval(try ApprovalCast(from: &reader))
         default: throw .unknownTag(type: "CommunityAction", tag: UInt64(tag))
         }
     }
@@ -90,6 +92,9 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
         case .castRanking(let content):
             writer.writeULEB128(10)
             writer.write(content)
+        case .castApproval(let content):
+            writer.writeULEB128(11)
+            writer.write(content)
         }
     }
 }
@@ -105,6 +110,10 @@ public enum CommunityDecision: CanonicalCodable, Hashable, Sendable {
     case describe(PublicProfile)
     /// Puts a poll on the *constitution* track, and executes nothing. Must be the only action.
     case amendCharter
+    /// Executes nothing. Must be the only action.
+    case approvalPoll(ApprovalPoll)
+    /// Must be the only action.
+    case fundingRound(FundingRound)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         try self.init(tag: reader.readULEB128(), from: &reader)
@@ -117,6 +126,8 @@ public enum CommunityDecision: CanonicalCodable, Hashable, Sendable {
         case 2: self = .vesting(try VestingPlan(from: &reader))
         case 3: self = .describe(try PublicProfile(from: &reader))
         case 4: self = .amendCharter
+        case 5: self = .approvalPoll(try ApprovalPoll(from: &reader))
+        case 6: self = .fundingRound(try FundingRound(from: &reader))
         default: throw .unknownTag(type: "CommunityDecision", tag: UInt64(tag))
         }
     }
@@ -143,6 +154,12 @@ public enum CommunityDecision: CanonicalCodable, Hashable, Sendable {
             writer.write(content)
         case .amendCharter:
             writer.writeULEB128(4)
+        case .approvalPoll(let content):
+            writer.writeULEB128(5)
+            writer.write(content)
+        case .fundingRound(let content):
+            writer.writeULEB128(6)
+            writer.write(content)
         }
     }
 }
@@ -164,6 +181,8 @@ public enum CommunityEvent: CanonicalCodable, Hashable, Sendable {
     indirect case revised(ProposalRevision)
     /// The option is an index, counted from 0.
     case optionWon(ProposalID, option: UInt8)
+    /// An approval vote passed. The options are indexes, counted from 0 and ascending.
+    case optionsWon(ProposalID, options: [UInt8])
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         try self.init(tag: reader.readULEB128(), from: &reader)
@@ -180,6 +199,7 @@ public enum CommunityEvent: CanonicalCodable, Hashable, Sendable {
         case 6: self = .commented(try ProposalComment(from: &reader))
         case 7: self = .revised(try ProposalRevision(from: &reader))
         case 8: self = .optionWon(try ProposalID(from: &reader), option: try UInt8(from: &reader))
+        case 9: self = .optionsWon(try ProposalID(from: &reader), options: try reader.readList(limit: ApprovalTally.optionsMax, minimumElementSize: 1))
         default: throw .unknownTag(type: "CommunityEvent", tag: UInt64(tag))
         }
     }
@@ -230,6 +250,10 @@ public enum CommunityEvent: CanonicalCodable, Hashable, Sendable {
             writer.writeULEB128(8)
             writer.write(proposal)
             writer.write(option)
+        case .optionsWon(let proposal, let options):
+            writer.writeULEB128(9)
+            writer.write(proposal)
+            writer.writeList(options)
         }
     }
 }
@@ -459,6 +483,195 @@ public struct RankingCast: CanonicalCodable, Hashable, Sendable {
         writer.write(contentHash)
         writer.write(ranking)
         writer.writeString(reason)
+    }
+}
+
+extension ApprovalTally {
+    public static let optionsMax = 32
+}
+
+/// A poll in which several options can win (<doc:Governance#Approval-votes>).
+public struct ApprovalPoll: CanonicalCodable, Hashable, Sendable {
+    public let options: [PollOption]
+    /// The most options that can win.
+    public let winners: UInt8
+
+    public init(options: [PollOption], winners: UInt8) {
+        self.options = options
+        self.winners = winners
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        options = try reader.readList(limit: ApprovalTally.optionsMax, minimumElementSize: 1)
+        winners = try UInt8(from: &reader)
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.writeList(options)
+        writer.write(winners)
+    }
+}
+
+public struct PollOption: CanonicalCodable, Hashable, Sendable {
+    public let label: String
+
+    public init(_ label: String) {
+        self.label = label
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        label = try reader.readString(limit: ProposalOption.labelBytesMax)
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.writeString(label)
+    }
+}
+
+/// Bids that compete for a budget (<doc:Governance#Approval-votes>).
+public struct FundingRound: CanonicalCodable, Hashable, Sendable {
+    public let asset: AssetID
+    /// The most that the winners get together.
+    public let budget: Amount
+    public let bids: [Bid]
+
+    public init(asset: AssetID, budget: Amount, bids: [Bid]) {
+        self.asset = asset
+        self.budget = budget
+        self.bids = bids
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        asset = try AssetID(from: &reader)
+        budget = try Amount(from: &reader)
+        bids = try reader.readList(limit: ApprovalTally.optionsMax, minimumElementSize: 49)
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(asset)
+        writer.write(budget)
+        writer.writeList(bids)
+    }
+}
+
+/// A request for a part of a funding round's budget.
+public struct Bid: CanonicalCodable, Hashable, Sendable {
+    public let label: String
+    public let recipient: Address
+    public let amount: Amount
+    /// The milliseconds over which the amount is streamed; 0 pays it at once.
+    public let over: UInt64
+
+    public init(_ label: String, recipient: Address, amount: Amount, over: UInt64 = 0) {
+        self.label = label
+        self.recipient = recipient
+        self.amount = amount
+        self.over = over
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        label = try reader.readString(limit: ProposalOption.labelBytesMax)
+        recipient = try Address(from: &reader)
+        amount = try Amount(from: &reader)
+        over = try UInt64(from: &reader)
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.writeString(label)
+        writer.write(recipient)
+        writer.write(amount)
+        writer.write(over)
+    }
+}
+
+/// A ballot that gives its whole power to each approved option. No, Abstain and Veto use
+/// `castBallot`.
+public struct ApprovalCast: CanonicalCodable, Hashable, Sendable {
+    public let proposal: ProposalID
+    public let contentHash: Digest
+    /// In an election, the hash of the final `CandidateList`; otherwise absent.
+    public let candidatesHash: Digest?
+    /// The indexes of the options, bids or candidates, counted from 0 and ascending.
+    public let approved: [UInt8]
+    public let reason: String
+
+    public init(proposal: ProposalID, contentHash: Digest, candidatesHash: Digest?, approved: [UInt8], reason: String = "") {
+        self.proposal = proposal
+        self.contentHash = contentHash
+        self.candidatesHash = candidatesHash
+        self.approved = approved
+        self.reason = reason
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        proposal = try ProposalID(from: &reader)
+        contentHash = try Digest(from: &reader)
+        candidatesHash = try reader.readOptional()
+        approved = try reader.readList(limit: ApprovalTally.optionsMax, minimumElementSize: 1)
+        reason = try reader.readString(limit: BallotCast.reasonBytesMax)
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(proposal)
+        writer.write(contentHash)
+        writer.writeOptional(candidatesHash)
+        writer.writeList(approved)
+        writer.writeString(reason)
+    }
+}
+
+/// An approval vote's running count.
+public struct ApprovalTally: CanonicalCodable, Hashable, Sendable {
+    public var options: [ApprovalTally.Option]
+    /// The seats, the most winners or the budget.
+    public let capacity: UInt64
+    /// With fewer winners, the vote fails: an election's threshold, otherwise 1.
+    public let winnersMin: UInt8
+    /// Whether a reopened vote chose other winners, which starts a new petition to cancel.
+    public var hasChangedWinners: Bool = false
+
+    public init(options: [ApprovalTally.Option], capacity: UInt64, winnersMin: UInt8 = 1, hasChangedWinners: Bool = false) {
+        self.options = options
+        self.capacity = capacity
+        self.winnersMin = winnersMin
+        self.hasChangedWinners = hasChangedWinners
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        options = try reader.readList(limit: ApprovalTally.optionsMax, minimumElementSize: 16)
+        capacity = try UInt64(from: &reader)
+        winnersMin = try UInt8(from: &reader)
+        hasChangedWinners = try Bool(from: &reader)
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.writeList(options)
+        writer.write(capacity)
+        writer.write(winnersMin)
+        writer.write(hasChangedWinners)
+    }
+}
+
+extension ApprovalTally {
+    public struct Option: CanonicalCodable, Hashable, Sendable {
+        /// What the option takes of the capacity: a bid's amount, otherwise 1.
+        public let cost: UInt64
+        public var votes: UInt64 = 0
+
+        public init(cost: UInt64 = 1, votes: UInt64 = 0) {
+            self.cost = cost
+            self.votes = votes
+        }
+
+        public init(from reader: inout ByteReader) throws(DecodeError) {
+            cost = try UInt64(from: &reader)
+            votes = try UInt64(from: &reader)
+        }
+
+        public func encode(into writer: inout ByteWriter) {
+            writer.write(cost)
+            writer.write(votes)
+        }
     }
 }
 

@@ -336,6 +336,13 @@ extension Revision {
 }
 
 extension Revision {
+    /// Approval polls and funding rounds exist, and an election that opens is an approval vote.
+    public var hasApprovalVotes: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
     /// Only Yes/No polls, recalls, suspensions and upgrades can get a second call.
     public var needsQuorumToPay: Bool {
         self >= .seven

@@ -348,6 +348,9 @@ public indirect enum CommitteeKey: Hashable, Sendable {
     /// Stores `UInt64`.
     /// How many elected committees exist; absent for none, and before version 7.
     case electedCount
+    /// Stores `Height`.
+    /// The first block of version 7, on a chain that had elected committees before it.
+    case representationEnd
 
     func append(to writer: inout ByteWriter) {
         switch self {
@@ -412,6 +415,8 @@ public indirect enum CommitteeKey: Hashable, Sendable {
             proposal.append(to: &writer)
         case .electedCount:
             StateKeyKind.electedCount.append(to: &writer)
+        case .representationEnd:
+            StateKeyKind.representationEnd.append(to: &writer)
         }
     }
 }
@@ -445,7 +450,7 @@ public indirect enum CommunityKey: Hashable, Sendable {
     /// Drafts, by the end of their discussion.
     case draftEnd(Timestamp, ProposalID)
     /// Stores `DryRun`.
-    /// The latest, by the option's index, counted from 0.
+    /// The latest, by the index of the option or bid, counted from 0.
     case optionDryRun(ProposalID, UInt8)
     /// Stores `Digest`.
     /// The signers that an option's manager or reviewer had at submission (<doc:Community#Slates>).
@@ -1073,6 +1078,7 @@ extension StateKeyKind {
     public static var fundedSuspension: Self { Self(.governance, 144) }
     public static var slotlessSnapshot: Self { Self(.governance, 145) }
     public static var electedCount: Self { Self(.governance, 146) }
+    public static var representationEnd: Self { Self(.governance, 147) }
     public static var secondCancellation: Self { Self(.governance, 37) }
     public static var streamExpiry: Self { Self(.governance, 112) }
     public static var advance: Self { Self(.governance, 113) }

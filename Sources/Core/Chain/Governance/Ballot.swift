@@ -24,8 +24,10 @@ public struct Ballot: CanonicalCodable, Hashable, Sendable {
     public let reason: String
     /// If present, the ranking is counted, and `weights` and `amounts` only summarize it.
     public var ranking: Ranking?
-    /// How a Yes ballot in an election divides its power. It is encoded after an empty ranking.
+    /// How a Yes ballot in a cumulative election divides its power.
     public var allocation: Allocation?
+    /// The options of a Yes ballot in an approval vote, ascending.
+    public var approved: [UInt8] = []
 
     public init(
         weights: BallotWeights, own: UInt64, received: UInt64 = 0, amounts: BallotAmounts,
@@ -46,6 +48,10 @@ public struct Ballot: CanonicalCodable, Hashable, Sendable {
         if ranking?.ranks == [], reader.remaining > 0 {
             (ranking, allocation) = (nil, try Allocation(from: &reader))
         }
+        if allocation?.shares == [], reader.remaining > 0 {
+            (allocation, approved) = (nil, try reader.readList(limit: ApprovalTally.optionsMax))
+            guard !approved.isEmpty else { throw .invalidValue(type: "Ballot.approved") }
+        }
     }
 
     public func encode(into writer: inout ByteWriter) {
@@ -53,6 +59,9 @@ public struct Ballot: CanonicalCodable, Hashable, Sendable {
         writer.writeString(reason)
         if let ranking { writer.write(ranking) }
         if let allocation { writer.write(Ranking([]), allocation) }
+        guard !approved.isEmpty else { return }
+        writer.write(Ranking([]), Allocation([]))
+        writer.writeList(approved)
     }
 
     /// The power that the ballot carries.

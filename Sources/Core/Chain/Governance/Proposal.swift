@@ -65,7 +65,9 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     /// In a ranked vote, `tally` and `spendTrack` are those of the leading option or, while no
     /// option qualifies, of the option with the most support.
     public var ranked: RankedTally?
+    /// Of an election that opened before version 7.
     public var election: ElectionTally?
+    public var approval: ApprovalTally?
 
     public init(
         openedHeight: Height, openedAt: Timestamp, snapshot: Height, totalPower: UInt64,
@@ -89,7 +91,7 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (openedHeight, openedAt, snapshot, totalPower, row, spendTrack) = try reader.read()
         let flags = try reader.readUInt8()
-        guard flags < 48 || flags < 112 && flags & 80 == 64 else {
+        guard (flags & (16 | 32 | 128)).nonzeroBitCount <= 1, flags & (16 | 64) != 16 | 64 else {
             throw .unknownTag(type: "ProposalVote.flags", tag: UInt64(flags))
         }
         countsVetoAsNo = flags & 64 != 0
@@ -98,18 +100,20 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
         (end, hardEnd, tally, ballots, isPassing) = try reader.read()
         if flags & 16 != 0 { ranked = try RankedTally(from: &reader) }
         if flags & 32 != 0 { election = try ElectionTally(from: &reader) }
+        if flags & 128 != 0 { approval = try ApprovalTally(from: &reader) }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(openedHeight, openedAt, snapshot, totalPower, row, spendTrack)
         let flags = [
-            countsVetoAsNo, election != nil, ranked != nil, isEmergency, isSecondCall,
-            allowsSecondCall, endsEarly,
+            approval != nil, countsVetoAsNo, election != nil, ranked != nil, isEmergency,
+            isSecondCall, allowsSecondCall, endsEarly,
         ]
         .reduce(UInt8(0)) { $0 << 1 | ($1 ? 1 : 0) }
         writer.write(flags, end, hardEnd, tally, ballots, isPassing)
         if let ranked { writer.write(ranked) }
         if let election { writer.write(election) }
+        if let approval { writer.write(approval) }
     }
 
     /// The end before any extension: until then the proposer may cancel.
@@ -212,8 +216,10 @@ public struct Proposal: CanonicalCodable, Hashable, Sendable {
     public var revisions = HashChain.empty
     /// The index of the option that won when a ranked vote last closed.
     public var winner: UInt8?
-    /// Whether it may have a `CandidateList`. A receipt keeps this too; false is not encoded.
+    /// Whether it may have a `CandidateList`. A receipt keeps this and the next field too.
     public var isElection = false
+    /// The indexes of the options that won when an approval vote last closed, ascending.
+    public var winners: [UInt8] = []
 
     public init(
         id: ProposalID, proposer: Address, contentHash: Digest, group: TopicGroup, track: Track,
@@ -246,7 +252,11 @@ public struct Proposal: CanonicalCodable, Hashable, Sendable {
         (comments, revisions, winner) = try reader.read()
         if reader.remaining > 0 {
             isElection = try reader.readBool()
-            guard isElection else { throw .invalidValue(type: "Proposal.isElection") }
+            let hasWinners = reader.remaining > 0
+            if hasWinners { winners = try reader.readList(limit: ApprovalTally.optionsMax) }
+            guard hasWinners ? !winners.isEmpty : isElection else {
+                throw .invalidValue(type: "Proposal.isElection")
+            }
         }
         guard hasOptionalFields else { throw .invalidValue(type: "Proposal") }
     }
@@ -256,11 +266,13 @@ public struct Proposal: CanonicalCodable, Hashable, Sendable {
         writer.write(phase, vote, outcome, petitions == PetitionTally() ? nil : petitions, failure)
         writer.writeList(steps)
         if hasOptionalFields { writer.write(comments, revisions, winner) }
-        if isElection { writer.write(true) }
+        if isElection || !winners.isEmpty { writer.write(isElection) }
+        if !winners.isEmpty { writer.writeList(winners) }
     }
 
     private var hasOptionalFields: Bool {
         comments != .empty || revisions != .empty || winner != nil || isElection
+            || !winners.isEmpty
     }
 
     public var status: ProposalStatus { phase.status }

@@ -49,6 +49,9 @@ public struct ProposalContent: CanonicalCodable, Hashable, Sendable {
     /// What a ballot names, so that nobody votes on another text than the one that was read.
     public var hash: Digest { Digest(.proposal, encoding: self) }
 
+    /// Each ranked option and each bid has its own dry run.
+    public var optionDryRunCount: Int { decisions.fundingRound?.bids.count ?? options.count }
+
     public func with(_ options: [ProposalOption]) -> ProposalContent {
         var content = self
         content.options = options

@@ -9,6 +9,18 @@ extension ProposalOption {
         label.utf8.map { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) ? $0 | 0x20 : $0 }
     }
 
+    /// Checks the labels of an approval vote. None starts with `#`, so that `#2` always names the
+    /// second option.
+    public static func check(approvalLabels: [String]) throws(CommunityRejection) {
+        let labels = approvalLabels.map { ProposalOption($0).foldedLabel }
+        for (index, label) in labels.enumerated() {
+            guard isPlainText(approvalLabels[index], bytesMax: labelBytesMax),
+                !" #".utf8.contains(label[0]), label.last != UInt8(ascii: " "),
+                !labels[..<index].contains(label)
+            else { throw .approvalLabel(number: UInt64(index + 1)) }
+        }
+    }
+
     /// Whether a voter can write the label in a ranking such as `b,a=c,none,rest`.
     fileprivate var isWritable: Bool {
         let (bytes, space) = (foldedLabel, UInt8(ascii: " "))

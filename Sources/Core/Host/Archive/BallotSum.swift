@@ -13,9 +13,10 @@ struct BallotSum {
     private var tally = BallotAmounts.zero
     private var matrix: PairwiseMatrix?
     private var election: ElectionTally?
+    private var approval: ApprovalTally?
 
     init(of vote: ProposalVote) {
-        self.vote = vote
+        (self.vote, approval) = (vote, vote.approval?.emptied)
         matrix = vote.ranked.map { PairwiseMatrix(size: $0.matrix.size) }
         election = vote.election.map {
             ElectionTally(seats: $0.seats, threshold: $0.threshold, votes: $0.votes.map { _ in 0 })
@@ -26,7 +27,10 @@ struct BallotSum {
 
     /// A ranked vote's yes and no are those of one option, so its matrix is compared instead.
     var addsUp: Bool {
-        guard let matrix else { return tally == vote.tally && election == vote.election }
+        guard let matrix else {
+            return tally == vote.tally && election == vote.election
+                && approval?.options == vote.approval?.options
+        }
         return matrix == vote.ranked?.matrix && tally.abstain == vote.tally.abstain
             && tally.veto == vote.tally.veto
     }
@@ -38,7 +42,7 @@ struct BallotSum {
         guard !isFinished, power <= vote.totalPower, ballot.amounts.cast <= own,
             last?.bytes.lexicographicallyPrecedes(voter.bytes) ?? true,
             ballot.ranking.map({ $0.ranks.count == matrix?.size }) ?? true,
-            hasValidAllocation(ballot)
+            hasValidAllocation(ballot), hasValidApprovals(ballot)
         else { return false }
         (last, count) = (voter, count + 1)
         // The total power bounds every sum.
@@ -47,7 +51,13 @@ struct BallotSum {
         }
         if let ranking = ballot.ranking { matrix?.add(ballot.power, along: ranking) }
         if let allocation = ballot.allocation { election?.add(ballot.power, by: allocation) }
+        approval?.add(ballot.power, to: ballot.approved)
         return true
+    }
+
+    private func hasValidApprovals(_ ballot: Ballot) -> Bool {
+        guard !ballot.approved.isEmpty else { return approval == nil || ballot.amounts.yes == 0 }
+        return approval?.accepts(ballot.approved) == true && ballot.amounts.yes == ballot.power
     }
 
     /// In an election, a ballot has Yes power only through an allocation of all its power.

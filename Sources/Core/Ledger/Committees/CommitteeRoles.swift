@@ -34,7 +34,8 @@ enum CommitteeRoles {
             guard let seating: Committee.Seating = state.read(.committees(.elected(address)))
             else { continue }
             let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
-            let tracks = [try decision.rules.need().track, vote?.spendTrack].compactMap(\.self)
+            let spent = spendTrack(of: beneficiary, in: vote, context.earlier + [decision], state)
+            let tracks = [try decision.rules.need().track, spent].compactMap(\.self)
             // Otherwise a shorter, cheaper vote could swap the members before the funds arrive.
             if let vote, seating.height > vote.openedHeight,
                 !seating.row.covers(tracks, context.parameters)
@@ -46,6 +47,20 @@ enum CommitteeRoles {
                 tracks, to: address, countsStreams: !context.block.revision.overseesCommittees,
                 in: &state)
         }
+    }
+
+    /// In a funding round, the track of what the beneficiary has won. A small bid must not entrench
+    /// a committee with the track of a large budget.
+    private static func spendTrack(
+        of beneficiary: Address, in vote: ProposalVote?, _ performed: [Decision], _ state: State
+    ) -> Track? {
+        guard let track = vote?.spendTrack, vote?.approval != nil else { return vote?.spendTrack }
+        let paid = Tracks.payments(of: performed)
+        // A spend is compared with the treasury's balance before it.
+        let own = Tracks.spendTrack(of: paid.filter { $0.recipient == beneficiary }) { asset in
+            paid.reduce(Treasury.balance(of: asset, in: state)) { $0.advanced(by: $1.amount.value) }
+        }
+        return own.map { min($0, track) }
     }
 
     private static func submissionHeight(of id: ProposalID, in state: State) -> Height {
@@ -94,6 +109,7 @@ enum CommitteeRoles {
         case .community(.grant(_, let account, _, _)), .contract(.create(_, let account?, _)),
             .contract(.setKeeper(_, let account?)):
             return paid + [account]
+        case .community(.fundingRound(let round)): return round.bids.map(\.recipient)
         case .createAsset(let creation): return creation.allotments.map(\.recipient)
         case .setParameter, .spend, .stream, .recallStream, .mint, .returnStake, .pause, .resume,
             .cancelQueued, .upgrade, .cancelUpgrade, .contract, .pauseContract, .resumeContract,

@@ -52,19 +52,22 @@ enum Nominations {
         store(list, of: id, in: &state)
     }
 
-    /// Records the result, and takes a fifth from the candidates below the minimum share. If nobody
-    /// is seated, everyone on a full list pays: crowding out all rivals must not be free.
+    /// Records the result, and takes the candidates' penalties.
     static func settle(_ proposal: Proposal, seating winners: [Int], in state: inout State) {
-        guard let tally = proposal.vote?.election else { return }
+        guard proposal.isElection, let vote = proposal.vote else { return }
         var list = list(of: proposal.id, in: state)
         guard !winners.isEmpty || list.isFull else { return }
-        let minimum = tally.minimumVotes
+        let base = Decisions.parameters(in: state).depositBase
         var forfeited = Amount.zero
-        for (index, votes) in zip(list.candidates.indices, tally.votes) {
+        for index in list.candidates.indices {
             let deposit = list.candidates[index].deposit
-            let loss = winners.isEmpty || votes < minimum ? deposit.value / 5 : 0
-            forfeited = forfeited.advanced(by: loss)
-            list.candidates[index].deposit = deposit.lowered(by: loss)
+            // Crowding out all rivals must not be free, but standing at the minimum risks nothing.
+            var atRisk = winners.isEmpty ? deposit.lowered(by: base.value) : .zero
+            if let tally = vote.election {
+                atRisk = winners.isEmpty || tally.isBelowMinimum(index) ? deposit : .zero
+            }
+            forfeited = forfeited.advanced(by: atRisk.value / 5)
+            list.candidates[index].deposit = deposit.lowered(by: atRisk.value / 5)
             list.candidates[index].wasSeated = winners.contains(index)
         }
         store(list, of: proposal.id, in: &state)

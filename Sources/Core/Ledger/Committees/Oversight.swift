@@ -56,6 +56,7 @@ enum Oversight {
             case .appoint: return .appointment
             case .suspend: return .suspension(committee: decision.committee)
             case .elect(let plan):
+                guard !rules.revision.hasApprovalVotes else { return .appointment }
                 let isRegular = Ratifications.isRegular(plan, at: now, rules.parameters, in: state)
                 return .election(isRegular: isRegular, ratification: nil)
             }

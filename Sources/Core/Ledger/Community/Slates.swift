@@ -42,7 +42,7 @@ enum Slates {
             switch decision {
             case .budget(let account, _, _, _), .grant(_, let account, _, _):
                 if !accounts.contains(account) { accounts.append(account) }
-            case .vesting, .describe, .amendCharter: break
+            case .vesting, .describe, .amendCharter, .approvalPoll, .fundingRound: break
             }
         }
         return accounts

@@ -24,6 +24,8 @@ extension CommunityDecision {
         case .vesting(let plan): return plan
         case .describe(let profile): return profile
         case .amendCharter: return CharterAmendment()
+        case .approvalPoll(let poll): return poll
+        case .fundingRound(let round): return round
         }
     }
 }

@@ -68,7 +68,9 @@ enum Tracks {
         let track = needs.map(\.track).max() ?? .text
         var row = row(of: needs, parameters)
         // Holders need time to demand a ratification.
-        if decisions.election != nil { row.delay = max(row.delay, parameters.committeeDelay) }
+        if decisions.election != nil, !parameters.revision.hasApprovalVotes {
+            row.delay = max(row.delay, parameters.committeeDelay)
+        }
         return ProposalClass(
             group: group ?? .general, track: track, row: row, spendTrack: spendTrack,
             endsEarly: !needs.isEmpty && needs.allSatisfy { $0.track == .fast },

@@ -60,7 +60,7 @@ extension Tenures {
     static func awaitedAppointment(by election: Proposal, in state: State)
         -> (id: ProposalID, deadline: Timestamp)?
     {
-        guard election.isElection, election.vote?.powerToRatify == nil,
+        guard election.vote?.election != nil, election.vote?.powerToRatify == nil,
             terms(of: election.id, in: state)?.isRestructuring == false,
             let own = order(of: election.id, in: state),
             let plan = Governance.content(of: election.id, in: state).decisions.election

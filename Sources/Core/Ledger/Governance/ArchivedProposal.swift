@@ -44,7 +44,7 @@ public struct ArchivedProposal: CanonicalCodable, Hashable, Sendable {
         proposal = try Proposal(
             decoding: try reader.readByteVector(limit: Limits.stateValueBytesMax))
         dryRun = try reader.readOptional()
-        optionDryRuns = try reader.readList(limit: content.options.count)
+        optionDryRuns = try reader.readList(limit: content.optionDryRunCount)
         status.missing = try reader.readList(limit: ArchivePart.allCases.count)
         status.unverified = try reader.readList(limit: ArchivePart.allCases.count)
     }
@@ -65,16 +65,29 @@ public struct ArchivedProposal: CanonicalCodable, Hashable, Sendable {
             content.hash(with: documents) == receipt.contentHash,
             vote.ballots > 0 || vote.tally == .zero, vote.isPassing || receipt.status != .executed,
             vote.ranked?.optionCount ?? 0 == content.options.count,
-            vote.election?.seats == content.decisions.election?.seats,
-            vote.election?.threshold == content.decisions.election?.threshold,
-            vote.election.map({ $0.total == vote.tally.yes }) ?? true,
             vote.ranked?.leader.map({ $0 < content.options.count }) ?? true
         else { return false }
         var shrunk = proposal
         // Deposits can still be claimed from a receipt.
         shrunk.deposit = receipt.deposit
         shrunk.shrink()
-        return shrunk == receipt
+        return shrunk == receipt && hasCountOfContent(vote)
+    }
+
+    /// - Precondition: the vote's tally is the receipt's.
+    private func hasCountOfContent(_ vote: ProposalVote) -> Bool {
+        guard let approval = vote.approval else {
+            let plan = content.decisions.election
+            return content.decisions.approvalLabels == nil && proposal.winners.isEmpty
+                && vote.election?.seats == plan?.seats
+                && vote.election?.threshold == plan?.threshold
+                && vote.election.map { $0.total == vote.tally.yes } ?? true
+        }
+        // A vote that was cancelled may have run on since it last closed.
+        return approval.emptied
+            == content.decisions.approvalTally(candidates: approval.options.count)
+            && approval.options.allSatisfy { $0.votes <= vote.tally.yes }
+            && (proposal.status == .cancelled || vote.winners == proposal.winners.map(Int.init))
     }
 
     /// The full view of a receipt; nil unless this record matches it.
@@ -83,8 +96,9 @@ public struct ArchivedProposal: CanonicalCodable, Hashable, Sendable {
         if receipt.role != nil { proposal.vote?.fixMinimumShare() }
         guard matches(receipt.proposal), let vote = proposal.vote else { return nil }
         let candidates = receipt.candidates?.candidates ?? []
-        let seated = proposal.status == .executed ? vote.winners : []
-        guard vote.election?.votes.count ?? 0 == candidates.count,
+        let seated = proposal.status == .executed && proposal.isElection ? vote.winners : []
+        let count = vote.election?.votes.count ?? vote.approval?.options.count
+        guard !proposal.isElection || count == candidates.count,
             seated == candidates.indices.filter({ candidates[$0].wasSeated })
         else { return nil }
         proposal.deposit = receipt.proposal.deposit

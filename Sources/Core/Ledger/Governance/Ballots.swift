@@ -14,7 +14,7 @@ extension Governance {
     ///   number of ballots and of who named the account does not matter.
     static func cast(
         _ cast: BallotCast, ranking: Ranking? = nil, allocation: Allocation? = nil,
-        _ context: ActionContext, in state: inout State
+        approved: [UInt8] = [], _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
         let old = try proposal(cast.proposal, in: state)
         guard old.phase == .voting, var vote = old.vote, context.block.now < vote.end else {
@@ -22,13 +22,14 @@ extension Governance {
         }
         try check(cast, against: old)
         try check(ranking, cast.weights, fit: old)
-        if old.isElection, allocation == nil,
+        if allocation == nil, approved.isEmpty,
             max(cast.weights.no, cast.weights.abstain, cast.weights.veto) < 10_000
         {
-            throw .committee(.allocationRequired(old.id))
+            if vote.approval != nil { throw .community(.approvalRequired(old.id)) }
+            if vote.election != nil { throw .committee(.allocationRequired(old.id)) }
         }
 
-        if old.isElection { try state.work(GasSchedule.electionBallot) }
+        if vote.election != nil { try state.work(GasSchedule.electionBallot) }
         try Suspensions.checkMayTakePart(context.sender, in: old, state)
         if old.isSuspension, vote.ballots == 0 {
             try Suspensions.retractOwnPower(from: old, &vote, context, in: &state)
@@ -57,7 +58,7 @@ extension Governance {
         var ballot = Ballot(
             weights: weights, own: own, received: received, amounts: amounts,
             height: context.block.height, reason: cast.reason)
-        (ballot.ranking, ballot.allocation) = (ranking, allocation)
+        (ballot.ranking, ballot.allocation, ballot.approved) = (ranking, allocation, approved)
         vote.add(ballot)
         state.write(key, ballot)
         state.emit(.governance(.ballotCast(old.id, voter: context.sender, amounts: amounts)))
@@ -140,16 +141,19 @@ extension Governance {
 
 extension ProposalVote {
     var meetsThresholds: Bool {
-        Tally.isPassing(tally, total: totalPower, row: row) || passesReduced
+        guard approval == nil else { return !winners.isEmpty }
+        return Tally.isPassing(tally, total: totalPower, row: row) || passesReduced
     }
 
     mutating func add(_ ballot: Ballot) {
+        approval?.add(ballot.power, to: ballot.approved)
         if let allocation = ballot.allocation { election?.add(ballot.power, by: allocation) }
         guard let ranking = ballot.ranking else { return tally.add(ballot.amounts) }
         ranked?.matrix.add(ballot.power, along: ranking)
     }
 
     mutating func subtract(_ ballot: Ballot) {
+        approval?.subtract(ballot.power, from: ballot.approved)
         if let allocation = ballot.allocation { election?.subtract(ballot.power, by: allocation) }
         guard let ranking = ballot.ranking else { return tally.subtract(ballot.amounts) }
         ranked?.matrix.subtract(ballot.power, along: ranking)

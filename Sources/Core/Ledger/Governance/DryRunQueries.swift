@@ -14,7 +14,7 @@ extension GovernanceQueries {
         dryRunNow(of: id, option: 0, in: context, over: reader)
     }
 
-    /// The same for one option of a ranked proposal; nil also if there is no such option, or
+    /// The same for one ranked option or one bid; nil also if there is no such option, or
     /// after a violation.
     public static func dryRunNow(
         of id: ProposalID, option: Int, in context: BlockContext, over reader: some StateReader,
@@ -22,14 +22,13 @@ extension GovernanceQueries {
     ) -> DryRun? {
         var state = State(over: reader)
         guard let view = view(of: id, in: state), let content = view.content,
-            content.alternatives.indices.contains(option)
+            (0..<max(content.optionDryRunCount, 1)).contains(option)
         else { return nil }
         guard !view.proposal.status.isFinal else { return view.dryRun(of: option) }
         // Before the opening, tracks follow the treasury's current balance.
         let tracks = view.proposal.vote?.spendTracks ?? Tracks.spendTracks(of: content, in: state)
-        let report = DryRuns.run(
-            content.alternatives[option], spendTrack: tracks[option], at: context, in: &state
-        ).report
+        let (alternative, track) = content.trials(on: tracks)[option]
+        let report = DryRuns.run(alternative, spendTrack: track, at: context, in: &state).report
         return state.isSound(onViolation) ? report : nil
     }
 }

@@ -61,7 +61,7 @@ enum DryRuns {
         }
         let content = Governance.content(of: id, in: state)
         let tracks = proposal.vote?.spendTracks ?? [nil]
-        let reports = zip(content.alternatives, tracks).map {
+        let reports = content.trials(on: tracks).map {
             run($0, spendTrack: $1, at: block, in: &state).report
         }
         store(reports, of: content, in: &state)
@@ -77,10 +77,12 @@ enum DryRuns {
         if before != after { state.emit(.governance(.flagsChanged(content.id, after))) }
     }
 
-    /// Where the dry run of each alternative is stored.
+    /// Where the dry run of each trial is stored.
     static func keys(of content: ProposalContent) -> [StateKey] {
-        guard !content.options.isEmpty else { return [.proposals(.dryRun(content.id))] }
-        return content.options.indices.map { .community(.optionDryRun(content.id, UInt8($0))) }
+        guard content.optionDryRunCount > 0 else { return [.proposals(.dryRun(content.id))] }
+        return (0..<content.optionDryRunCount).map {
+            .community(.optionDryRun(content.id, UInt8($0)))
+        }
     }
 
     /// Accounts that are paid and have neither a record nor tokens nor stake (R11).

@@ -18,7 +18,7 @@ public struct ProposalView: Hashable, Sendable {
     public var documents: [Document] = []
     /// Whether the proposal is queued and a petition may reopen its vote.
     public var isReopenable = false
-    /// One for each option. A ranked proposal has no `dryRun` of its own until it executes.
+    /// One for each ranked option or bid. Such a proposal has no `dryRun` until it executes.
     public var optionDryRuns: [DryRun] = []
     public var slates: [SlateView] = []
     /// Nil unless the state has only a receipt, whether or not the view was restored from it.
@@ -36,7 +36,8 @@ public struct ProposalView: Hashable, Sendable {
 
     /// A yes/no proposal has only option 0.
     public func dryRun(of option: Int) -> DryRun? {
-        if let dryRun, option == Int(proposal.winner ?? 0) { return dryRun }
+        let isBid = content?.decisions.fundingRound != nil
+        if let dryRun, !isBid, option == Int(proposal.winner ?? 0) { return dryRun }
         return optionDryRuns.indices.contains(option) ? optionDryRuns[option] : nil
     }
 
@@ -218,7 +219,7 @@ public enum GovernanceQueries {
             documents: hasDocuments ? Documents.record(of: id, in: state)?.documents ?? [] : [],
             isReopenable: proposal.status == .queued && proposal.isReopenable,
             archive: proposal.isReceipt ? .absent : nil)
-        if let content, !content.options.isEmpty {
+        if let content, content.optionDryRunCount > 0 {
             view.optionDryRuns = DryRuns.keys(of: content).compactMap { state.read($0) }
             view.slates = Slates.views(of: content, in: state)
         }

@@ -23,7 +23,8 @@ enum OpeningDelay {
         let skipsWarmUp =
             block.revision.countsNewStakeInPolls
             && decisions.allSatisfy {
-                $0.actionType == .suspendCommittee && !block.revision.delaysEarlyMotions
+                $0.actionType == .approvalPoll
+                    || $0.actionType == .suspendCommittee && !block.revision.delaysEarlyMotions
             }
             && isInForce(at: block.now, warmUp: warmUp, in: state)
         return Staking.snapshot(at: block, warmUp: skipsWarmUp ? 0 : warmUp, in: state)

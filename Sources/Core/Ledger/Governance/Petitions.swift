@@ -18,8 +18,9 @@ extension Governance {
             kind != .reopen || old.isReopenable
         else { throw .petition(.petitionClosed(id)) }
         try Suspensions.checkMayTakePart(context.sender, in: old, state)
+        let isRestarted = vote.ranked?.hasChangedWinner ?? vote.approval?.hasChangedWinners ?? false
         let key: StateKey =
-            kind == .cancel && vote.ranked?.hasChangedWinner == true
+            kind == .cancel && isRestarted
             ? .community(.secondCancellation(id, context.sender))
             : .proposals(.petition(id, kind, context.sender))
         guard !state.contains(key) else {

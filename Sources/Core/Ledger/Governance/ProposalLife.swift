@@ -119,18 +119,15 @@ extension Governance {
         let snapshot = OpeningDelay.snapshot(for: content.decisions, at: block, rules, in: state)
         var row = kind.row
         if proposal.isSuspension { row.places = 0 }
-        proposal.vote = ProposalVote(
+        var vote = ProposalVote(
             openedHeight: block.height, openedAt: block.now, snapshot: snapshot,
             totalPower: VotingPower.total(at: snapshot, in: state), row: row,
             spendTrack: kind.spendTrack, endsEarly: kind.endsEarly)
-        proposal.vote?.allowsSecondCall = SecondCall.isAllowed(
-            for: content, kind, at: block, in: state)
-        proposal.vote?.countsVetoAsNo = Oversight.countsVetoAsNo(in: content, block.revision)
-        if !content.options.isEmpty {
-            proposal.vote?.ranked = RankedTally(
-                spendTracks: Tracks.spendTracks(of: content, in: state))
-        }
-        proposal.vote?.election = Elections.emptyTally(for: content, in: state)
+        vote.allowsSecondCall = SecondCall.isAllowed(for: content, kind, at: block, in: state)
+        vote.countsVetoAsNo = Oversight.countsVetoAsNo(in: content, block.revision)
+        beginCount(of: &vote, on: content, block.revision, in: state)
+        try FormerRepresentatives.override(in: proposal, &vote, at: block, rules, &state)
+        proposal.vote = vote
         Oversight.didOpen(&proposal, content.decisions, at: block, rules: rules, in: &state)
         noteOpenDeposit(of: proposal, at: block, in: &state)
         state.write(.proposals(.dryRunDue(proposal.id)), proposal.id)
@@ -147,6 +144,7 @@ extension Governance {
             return state.violate("a vote that ends was opened: \(proposal.id)")
         }
         declareWinner(of: &proposal, in: &state)
+        declareWinners(of: &proposal, in: &state)
         if vote.isPassing {
             proposal.deposit.refund = .all
             // Nothing is executed in the block of its decision.
@@ -174,8 +172,9 @@ extension Governance {
         Nominations.settle(proposal, seating: [], in: &state)
         let outcome = hasQuorum && isVetoed ? ProposalStatus.vetoed : .rejected
         var reason: Reason? = hasQuorum ? nil : .quorumMissed
-        if proposal.isElection, Tally.isPassing(vote.tally, total: vote.totalPower, row: vote.row) {
-            reason = .noMandate
+        // Only a vote with options or candidates can fail although its Yes passes.
+        if Tally.isPassing(vote.tally, total: vote.totalPower, row: vote.row) {
+            reason = proposal.isElection ? .noMandate : vote.approval.map { _ in .noneApproved }
         }
         move(&proposal, to: .ended(outcome), reason, at: block, in: &state)
     }

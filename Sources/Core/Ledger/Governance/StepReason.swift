@@ -13,6 +13,7 @@ extension Reason {
     static let tooFewCandidates = Reason("election.too_few_candidates")
     static let ratificationDemanded = Reason("election.ratification_demanded")
     static let noMandate = Reason("election.no_mandate")
+    static let noneApproved = Reason("approval.none_approved")
 
     static func outflowWait(until end: Timestamp) -> Reason {
         Reason("gov.outflow_wait", ["until": .deadline(end)])

@@ -58,7 +58,11 @@ struct CheckedSubmission {
         }
         var reports: [DryRun] = []
         let tracks = Tracks.spendTracks(of: content, in: state)
-        for (alternative, track) in zip(content.alternatives, tracks) {
+        if let round = decisions.fundingRound, let track = kind.spendTrack {
+            try OutflowLimits(track: track, block: context.block)
+                .checkFitsAlone(round.budget, of: round.asset, in: state)
+        }
+        for (alternative, track) in content.trials(on: tracks) {
             let run = DryRuns.run(alternative, spendTrack: track, at: context.block, in: &state)
             if let failure = run.failure { throw failure }
             reports.append(run.report)
@@ -81,10 +85,9 @@ struct CheckedSubmission {
         } catch {
             throw .community(error)
         }
-        if draft.decisions.contains(.community(.amendCharter)) {
-            guard draft.decisions.count == 1, options.isEmpty else {
-                throw .decision(.charterNotAlone)
-            }
+        for decision in draft.decisions where draft.decisions.count > 1 || !options.isEmpty {
+            if decision == .community(.amendCharter) { throw .decision(.charterNotAlone) }
+            if [decision].approvalLabels != nil { throw .community(.approvalNotAlone) }
         }
         // These hold other proposals or escrows, which only settled content may do.
         for decision in draft.decisions where isDraft || !options.isEmpty {
@@ -157,7 +160,7 @@ extension Governance {
         // An archived election's winners depend on the version under which it opened.
         if content.decisions.election == nil { state.removeIfPresent(.committees(.role(id))) }
         Documents.remove(of: id, in: &state)
-        guard !content.options.isEmpty else { return }
+        guard content.optionDryRunCount > 0 else { return }
         for key in DryRuns.keys(of: content) { state.remove(key) }
         Slates.remove(of: content, in: &state)
     }

@@ -11,6 +11,8 @@ public struct VotedProposalView: Hashable, Sendable {
     public let options: [ProposalOption]
     /// Nil unless the proposal is an election.
     public var candidates: CandidateList?
+    /// Nil unless the proposal is an approval poll or a funding round.
+    public var approvalLabels: [String]?
 }
 
 extension GovernanceQueries {
@@ -44,7 +46,8 @@ extension GovernanceQueries {
                     proposal: id, title: content?.title ?? "", status: proposal.status,
                     ballot: BallotView(voter: voter, ballot: ballot),
                     options: content?.options ?? [],
-                    candidates: proposal.isElection ? Nominations.list(of: id, in: state) : nil))
+                    candidates: proposal.isElection ? Nominations.list(of: id, in: state) : nil,
+                    approvalLabels: content?.decisions.approvalLabels))
         }
         return (found, id > ProposalID(1) ? id : nil)
     }

@@ -37,6 +37,15 @@ struct OutflowLimits {
         }
     }
 
+    /// Rejects a sum that would exceed a limit even without earlier outflow.
+    func checkFitsAlone(_ sum: Amount, of asset: AssetID, in state: State) throws(Rejection) {
+        let balance = UInt128(Treasury.balance(of: asset, in: state).value)
+        for limit in limits(of: asset, balance: balance, in: state) where sum.value > limit.amount {
+            throw .treasury(
+                .outflowLimit(asset: asset, outflow: UInt128(sum.value), limit: limit.amount))
+        }
+    }
+
     /// When enough earlier spends will have stopped counting for these decisions to fit today's
     /// limits. Nil if they fit now, never will, or may not wait.
     func endOfWait(for decisions: [Decision], in state: State) -> Timestamp? {

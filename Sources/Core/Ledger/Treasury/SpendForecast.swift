@@ -51,7 +51,8 @@ private struct Spend {
         var block = present
         block.now = max(proposal.eta ?? timelockEnd, present.now)
         let tracks = proposal.vote?.spendTracks ?? Tracks.spendTracks(of: content, in: state)
-        return zip(content.alternatives, tracks).map { alternative, track in
+        let won = proposal.status == .queued ? content.winningBids(of: proposal) : nil
+        return zip(won.map { [$0] } ?? content.alternatives, tracks).map { alternative, track in
             Spend(
                 id: proposal.id, decisions: alternative.decisions,
                 sums: Tracks.sums(of: Tracks.outflows(of: alternative.decisions)),

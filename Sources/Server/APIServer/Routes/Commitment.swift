@@ -30,10 +30,15 @@ struct Commitment {
 
     init(_ proposal: Proposal, _ content: ProposalContent) {
         (name, title) = ("proposal \(proposal.id)", content.title)
-        payments = GovernanceQueries.outflows(of: content.decisions)
+        let outflows = GovernanceQueries.outflows(of: content.decisions)
+        let bids = content.decisions.fundingRound?.decisions.enumerated().filter { index, _ in
+            proposal.winners.isEmpty || proposal.winners.contains(UInt8(index))
+        }
+        payments = bids.map { GovernanceQueries.outflows(of: $0.map(\.element)) } ?? outflows
         committees = content.decisions.compactMap(\.seatedCommittee)
         // Only one option of a ranked proposal executes.
-        draws = content.options.isEmpty ? payments.map { (.balance($0.asset), $0.amount) } : []
+        let drawn = proposal.winners.isEmpty ? outflows : payments
+        draws = content.options.isEmpty ? drawn.map { (.balance($0.asset), $0.amount) } : []
         executedAt = proposal.status == .executed ? proposal.steps.last?.timestamp : nil
         precedence = "Only one result can stand, and the other vote may expire."
     }

@@ -107,7 +107,8 @@ extension Decision {
         guard case .community(let decision) = self else { return nil }
         switch decision {
         case .budget, .grant, .vesting: return decision.actionType.rawValue
-        case .describe, .amendCharter: return nil
+        case .fundingRound: return "stream"
+        case .describe, .amendCharter, .approvalPoll: return nil
         }
     }
 }

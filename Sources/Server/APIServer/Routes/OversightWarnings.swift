@@ -17,6 +17,7 @@ extension Warnings {
         }
         var warnings = expiredElections(by: view, decisions, parameters, over: state)
         if let plan = decisions.election, view.proposal.vote == nil,
+            !parameters.revision.hasApprovalVotes,
             !CommitteeQueries.isRegular(plan, at: head.chainTime, over: state)
         {
             warnings.append(

@@ -129,7 +129,8 @@ struct Warnings: NodeReader {
     {
         actions.compactMap(\.proposalDraft).flatMap(\.conditions).compactMap {
             guard case .executed(let id) = $0,
-                GovernanceQueries.proposal(id, over: state)?.content?.options.isEmpty == false
+                let content = GovernanceQueries.proposal(id, over: state)?.content,
+                !content.options.isEmpty || content.decisions.approvalLabels != nil
             else { return nil }
             return "Proposal \(id) has several options. The condition holds whichever one executes."
         }
@@ -161,7 +162,7 @@ struct Warnings: NodeReader {
             switch decision {
             case .budget(let manager, _, _, _), .grant(_, let manager, _, _): users.insert(manager)
             case .vesting(let plan): users.insert(plan.recipient)
-            case .describe, .amendCharter: break
+            case .describe, .amendCharter, .approvalPoll, .fundingRound: break
             }
         }
         // A committee's members pay its fees.

@@ -46,6 +46,7 @@ export type WalletActionType =
   | 'reviseProposal'
   | 'comment'
   | 'castRanking'
+  | 'castApproval'
   | 'createCommittee'
   | 'setMembers'
   | 'dissolveCommittee'
@@ -84,6 +85,8 @@ export type ProposalActionType =
   | 'vesting'
   | 'describe'
   | 'amendCharter'
+  | 'approvalPoll'
+  | 'fundingRound'
   | 'appointCommittee'
   | 'electCommittee'
   | 'suspendCommittee';

@@ -13,11 +13,13 @@ extension ProposalView {
             // A statement of many short lines must not push its rivals off the screen.
             let words = profile.flatMap { $0?.split(whereSeparator: \.isWhitespace) ?? [] }
             let loss = penalized.contains(candidate.account) ? " after forfeiting a fifth" : ""
-            let deposit =
-                candidate.deposit > .zero ? ", deposit \(chain.text(candidate.deposit))\(loss)" : ""
+            // Deposits matter while they can displace a candidate, and once they can be claimed.
+            let hasDeposit =
+                candidate.deposit > .zero && (proposal.status == .draft || proposal.isOver)
+            let deposit = hasDeposit ? ", deposit \(chain.text(candidate.deposit))\(loss)" : ""
             return [
                 Line.cells(
-                    "candidate", ["\(index + 1)", names.long(candidate.account.text) + deposit]),
+                    "candidate", ["\(index + 1)", payee(candidate.account) + deposit]),
                 .quote(words.joined(separator: " ")),
             ]
         }
@@ -120,10 +122,7 @@ extension ProposalView {
             ?? "too few candidates have the minimum"
         var lines =
             rows + [
-                Line.field(
-                    "minimum",
-                    "a seat needs 1/\(4 * Int(tally.seats)) of the "
-                        + "\(tally.fixedMinimum == nil ? "Yes votes" : "quorum"): \(minimum)"),
+                Line.field("minimum", "a seat needs \(minimum) in votes"),
                 .field(
                     "mandate",
                     "\(mandate.met ? "met" : "not met"): any \(tally.threshold) of the "
@@ -183,10 +182,14 @@ extension ProposalView {
     }
 
     private func unanimity(in count: ElectionForecast) -> [String] {
-        let filled = count.winners.count
-        guard filled == count.tally.threshold, filled < count.tally.seats else { return [] }
+        unanimity(
+            filled: count.winners.count, seats: count.tally.seats, threshold: count.tally.threshold)
+    }
+
+    func unanimity(filled: Int, seats: UInt8, threshold: UInt8) -> [String] {
+        guard filled == threshold, filled < seats else { return [] }
         return [
-            "with \(filled) of \(count.tally.seats) seats filled, every member must approve: any "
+            "with \(filled) of \(seats) seats filled, every member must approve: any "
                 + "one can block motions, or freeze the committee by resigning"
         ]
     }

@@ -56,7 +56,8 @@ extension ProposeCommand {
         static let configuration = CommandConfiguration(
             commandName: "election", abstract: "Elect a committee from self-nominated candidates.",
             discussion: """
-                Candidates join with `gov stand`. The winners replace all sitting members.
+                Candidates join with `gov stand`. Voters name everyone they accept, and each \
+                winner must pass as in a yes/no vote. The winners replace all sitting members.
 
                 Example:
                   althing gov propose election board --seats 5 --threshold 3 --term 365d \\

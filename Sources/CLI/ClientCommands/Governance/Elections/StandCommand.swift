@@ -74,8 +74,11 @@ extension GovernanceCommand {
                     .field("candidacy", "a deposit of \(chain.text(amount)) in total"),
                     .field(
                         "at risk",
-                        "a fifth, if you miss the minimum share of the votes, or if the "
-                            + "election fails with all \(CandidateList.countMax) places taken"),
+                        (chain.revision.hasApprovalVotes
+                            ? "a fifth of what exceeds \(chain.text(chain.parameters.depositBase)), "
+                            : "a fifth, if you miss the minimum share of the votes, or ")
+                            + "if the election fails with all \(CandidateList.countMax) places taken"
+                    ),
                     .field(
                         "binding",
                         "you cannot withdraw after "
@@ -100,7 +103,7 @@ extension ProposalJSON {
 
     /// The candidates who lost a fifth of their deposits, as far as the node still has the count.
     var penalizedCandidates: [AddressJSON] {
-        guard let election else { return [] }
+        guard let election, election.mandate != nil else { return [] }
         if election.candidates.contains(where: \.seated) {
             let minimum = election.minimumVotes ?? .zero
             return election.candidates.filter { $0.votes < minimum }.map(\.account)

@@ -67,9 +67,41 @@ extension ProposalView {
             ranked.leader.map { proposal.label(of: $0) + "; its tally against `none` follows" }
             ?? "none; the tally of the option with the most support follows"
         let isDecided = proposal.status != .voting && proposal.winner == ranked.leader
-        return [
+        let whole = firstPreferences?.clampedSum ?? .zero
+        let first = zip(firstPreferences ?? [], proposal.labels + ["none"]).map {
+            Line.cells(
+                "1st choice", [Self.bar($0, of: whole), share($0, of: whole), printable($1)])
+        }
+        return first + [
             .field("pairwise", "the share of all voting power that prefers the row to the column"),
             .cells("", [""] + keys + ["qualifies", "option"]),
         ] + rows + [.field(isDecided ? "winner" : "leader", result)]
+    }
+}
+
+extension Client {
+    /// The power that ranks each option first, then `none`. A tie shares a ballot's power equally.
+    /// Nil unless the ballots are few and add up to the tally, which has no counter for this.
+    func firstPreferences(in proposal: ProposalJSON) async -> [Amount]? {
+        let limit = 500
+        guard let matrix = proposal.tally.ranked?.matrix,
+            (1...UInt64(limit)).contains(proposal.tally.ballots.value),
+            let list = try? await ballots(on: proposal, limit: limit)
+        else { return nil }
+        let rankings = list.compactMap { ballot in
+            ballot.ranks.flatMap {
+                $0.count == matrix.count ? (ranks: $0, power: ballot.power) : nil
+            }
+        }
+        let recount = matrix.indices.map { row in
+            matrix.indices.map { column in
+                rankings.filter { $0.ranks[row] < $0.ranks[column] }.map(\.power).clampedSum
+            }
+        }
+        guard recount == matrix, !rankings.isEmpty else { return nil }
+        return matrix.indices.map { option in
+            rankings.filter { $0.ranks[option] == 1 }
+                .map { Amount($0.power.value / UInt64($0.ranks.count { $0 == 1 })) }.clampedSum
+        }
     }
 }

@@ -18,21 +18,28 @@ struct PaymentListOptions: ParsableArguments {
 struct PaymentList {
     let entries: [AccountList.Entry]
     let labels: [String]
+    /// What the file calls each entry; empty without a column of names.
+    let names: [String]
     let book: AssetBook
     let summary: [String]
     private let aliases: ListAliases
     private let builder: TransactionBuilder
 
-    /// - Parameter only: the one asset that the source can pay.
-    init(file: String, _ options: ListOptions, only: AssetID? = nil, _ builder: TransactionBuilder)
-        async throws
-    {
+    /// - Parameters:
+    ///   - only: the one asset that the source can pay.
+    ///   - keepsRepeats: whether an account may have several entries.
+    init(
+        file: String, _ options: ListOptions, only: AssetID? = nil, keepsRepeats: Bool = false,
+        _ builder: TransactionBuilder
+    ) async throws {
         let list = try AccountList(file: file, options)
         let native = builder.chain.symbol
         let symbols = Set(list.rows.compactMap { try? list.symbol(of: $0, native: native) })
         let book = try await builder.assets(in: symbols.map { "1" + $0 })
             .adding([only ?? .native], builder.client)
-        entries = try list.entries(of: list.rows, account: builder.address(named:)) { row in
+        entries = try list.entries(
+            of: list.rows, keepsRepeats: keepsRepeats, account: builder.address(named:)
+        ) { row in
             let symbol = try list.symbol(of: row, native: native)
             let entry =
                 try symbol.map { $0 == native ? book[.native] : try book.entry($0, "the amount") }
@@ -40,15 +47,16 @@ struct PaymentList {
             guard let entry, entry.id == only ?? entry.id else {
                 throw ListProblem("only \(book.symbol(of: only ?? .native)) can be paid")
             }
-            return (entry.id, Asset(symbol: entry.symbol, decimals: entry.decimals))
+            return (entry.id, Asset(symbol: symbol ?? entry.symbol, decimals: entry.decimals))
         }
         (self.book, self.builder, summary) = (book, builder, list.summary)
         aliases = ListAliases(list)
         let addresses = entries.map { builder.chain.text($0.account) }
-        let names = await builder.options.client.names(in: addresses, builder.client, builder.chain)
+        let known = await builder.options.client.names(in: addresses, builder.client, builder.chain)
+        names = entries.map { list.table.label(of: $0.row) }
         labels = zip(entries, addresses).map { entry, address in
             let listed = String(list.table.label(of: entry.row).prefix(40))
-            return "line \(entry.row.line): \(names.long(address))"
+            return "line \(entry.row.line): \(known.long(address))"
                 + (listed.isEmpty ? "" : ", listed as " + printable(listed))
         }
     }

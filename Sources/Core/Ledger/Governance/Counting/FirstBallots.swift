@@ -22,18 +22,9 @@ extension Governance {
             return (held, received, cap)
         }
         var overrides = false
-        for lent in held.lent {
-            let representative = lent.representative.account
-            let part = try counted(lent, proposal.group, at: snapshot, in: &state)
-            guard part > 0 else { continue }
-            overrides = true
-            state.write(
-                .representation(.retracted(proposal.id, representative)),
-                retracted(from: representative, proposal.id, in: state) + part)
-            recount(representative, without: part, of: voter, proposal.id, &vote, in: &state)
-        }
-        if let height = locked?.delegationHeight(of: vote) {
-            try lowerCaps(for: voter, at: height, proposal, &vote, in: &state)
+        if !FormerRepresentatives.areOverridden(of: voter, in: vote, state) {
+            overrides = try override(
+                held.lent, of: voter, on: proposal, &vote, context.rules, in: &state)
         }
         guard received > 0 else { return (held.own, 0, overrides) }
         let retracted = retracted(from: voter, proposal.id, in: state)
@@ -41,6 +32,30 @@ extension Governance {
         else { return (held.own, 0, overrides) }
         if let cap { state.write(.representation(.cap(proposal.id, voter)), cap) }
         return (held.own, cap?.power(retracted: retracted) ?? received - retracted, overrides)
+    }
+
+    /// Takes a voter's delegated power out of its representatives' ballots.
+    ///
+    /// - Returns: whether there was any.
+    static func override(
+        _ delegations: [VotingPower.Lent], of voter: Address, on proposal: Proposal,
+        _ vote: inout ProposalVote, _ rules: Rules, in state: inout State
+    ) throws(Rejection) -> Bool {
+        var overrides = false
+        for lent in delegations {
+            let representative = lent.representative.account
+            let part = try counted(lent, proposal.group, at: vote.snapshot, in: &state)
+            guard part > 0 else { continue }
+            overrides = true
+            state.write(
+                .representation(.retracted(proposal.id, representative)),
+                retracted(from: representative, proposal.id, in: state) + part)
+            recount(representative, without: part, of: voter, proposal.id, &vote, in: &state)
+        }
+        if let height = LockedStake(rules)?.delegationHeight(of: vote) {
+            try lowerCaps(for: voter, at: height, proposal, &vote, in: &state)
+        }
+        return overrides
     }
 
     /// The power that accounts have taken back from a representative by voting themselves.

@@ -68,6 +68,7 @@ enum Representation {
     /// Only votes and the genesis create elected committees, which bounds this migration.
     static func removeFromElectedCommittees(at block: BlockContext, in state: inout State) {
         for entry in state.entries(in: .electedCommittees, limit: .max) {
+            state.write(.committees(.representationEnd), block.height)
             let committee = Address(Array(entry.key.suffix(32)))
             guard state.contains(.representation(.representatives(committee))) else { continue }
             let context = ActionContext(

@@ -11,6 +11,8 @@ export const MintAuthority = choice('none', 'governance');
 export const AssetAllotment = struct({ recipient: address, amount: u64 });
 export const PausableModule = choice('transfers', 'staking', 'assets', 'streams', 'contracts');
 export const Milestone = struct({ label: text, asset: u64, amount: u64, after: u64 });
+export const PollOption = struct({ label: text });
+export const Bid = struct({ label: text, recipient: address, amount: u64, over: u64 });
 export const ProposalCondition = oneOf({ treasuryAtLeast: [[0], { asset: u64, amount: u64 }], heightAtMost: [[1], { height: u64 }], executed: [[2], { proposal: u64 }] });
 export const BallotWeights = struct({ yes: u16, no: u16, abstain: u16, veto: u16 });
 export const ValidatorProfile = struct({ networkKey: bytes, endpoint: text, moniker: text, website: text, contact: text });
@@ -54,6 +56,7 @@ export const RULES = {
   protectsCommitteeSeats: 5,
   protectsCommitteeFunds: 5,
   servesReceiptProofs: 5,
+  hasApprovalVotes: 7,
   needsQuorumToPay: 7,
   defersEverySpend: 7,
   delaysEarlyMotions: 7,
@@ -90,6 +93,8 @@ export const PROPOSAL_ACTIONS = {
   vesting: [[48, 2], { recipient: address, amount: u64, cliff: u64, over: u64 }, { since: 3 }],
   describe: [[48, 3], { name: text, statement: text, link: text }, { since: 3 }],
   amendCharter: [[48, 4], {}, { since: 7 }],
+  approvalPoll: [[48, 5], { options: list(PollOption), winners: u8 }, { since: 7 }],
+  fundingRound: [[48, 6], { asset: u64, budget: u64, bids: list(Bid) }, { since: 7 }],
   appointCommittee: [[49, 0], { name: text, members: list(address), threshold: u8, term: u64 }, { since: 4 }],
   electCommittee: [[49, 1], { name: text, seats: u8, threshold: u8, term: u64 }, { since: 4 }],
   suspendCommittee: [[49, 2], { name: text }, { since: 6 }],
@@ -147,6 +152,7 @@ export const MOTION_ACTIONS = {
   reviseProposal: [[15, 8], { proposal: u64, title: text, body: text, actions: list(oneOf(PROPOSAL_ACTIONS)), conditions: list(ProposalCondition), deposit: u64, documents: list(Document), options: list(ProposalOption) }, { since: 3 }],
   comment: [[15, 9], { proposal: u64, contentHash: bytes, replyTo: optional(u64), text }, { since: 3, permission: 'vote' }],
   castRanking: [[15, 10], { proposal: u64, contentHash: bytes, ranks: list(u8), reason: text }, { since: 3, permission: 'vote', isRepeatable: 1 }],
+  castApproval: [[15, 11], { proposal: u64, contentHash: bytes, candidatesHash: optional(bytes), approved: list(u8), reason: text }, { since: 7, permission: 'vote', isRepeatable: 1 }],
   createCommittee: [[16, 0], { name: text, members: list(address), threshold: u8 }, { since: 4, createsAddress: 1, hasVaryingGas: 1 }],
   setMembers: [[16, 1], { members: list(address), threshold: u8 }, { since: 4, isRepeatable: 1, hasVaryingGas: 1 }],
   dissolveCommittee: [[16, 2], {}, { since: 4, hasVaryingGas: 1 }],

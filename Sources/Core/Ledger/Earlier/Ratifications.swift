@@ -1,7 +1,7 @@
 import Chain
 import Cryptography
 
-/// The yes/no vote on an election's winners (<doc:Committees#Ratification>).
+/// The yes/no vote on the winners of an election that opened under protocol version 6.
 ///
 /// Invariant: an election with a ratification stays queued exactly as long as that is unfinished.
 enum Ratifications {
