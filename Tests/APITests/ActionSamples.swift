@@ -71,6 +71,13 @@ enum ActionSamples {
             RankingCast(
                 proposal: ProposalID(7), contentHash: .zero, ranking: Ranking([3, 1, 1, 2]),
                 reason: "Cheaper")),
+        .castApproval(
+            ApprovalCast(
+                proposal: ProposalID(7), contentHash: .zero, candidatesHash: nil, approved: [0, 2],
+                reason: "Both")),
+        .castApproval(
+            ApprovalCast(
+                proposal: ProposalID(7), contentHash: .zero, candidatesHash: .zero, approved: [1])),
     ]
 
     private static let about = PublicProfile(
@@ -96,6 +103,19 @@ enum ActionSamples {
             .community(
                 .vesting(VestingPlan(recipient: bob, amount: Amount(5), cliff: 2, over: 9)))),
         .misplaced(.community(.describe(about))), .misplaced(.community(.amendCharter)),
+        .misplaced(
+            .community(
+                .approvalPoll(
+                    ApprovalPoll(options: [PollOption("hall"), PollOption("park")], winners: 1)))),
+        .misplaced(
+            .community(
+                .fundingRound(
+                    FundingRound(
+                        asset: AssetID(1), budget: Amount(9),
+                        bids: [
+                            Bid("docs", recipient: bob, amount: Amount(5)),
+                            Bid("audit", recipient: bob, amount: Amount(6), over: 7),
+                        ])))),
     ]
 
     private static let ofVersionThree: [Decision] = [

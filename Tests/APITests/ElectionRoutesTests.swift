@@ -16,8 +16,10 @@ struct ElectionRoutesTests {
     private let id = ProposalID(1)
     private let path = "/v1/gov/proposals/1"
 
+    init() async throws { try await Self.nominate(on: chain) }
+
     /// Alice, Bob and the validator stand for two seats, in this order.
-    init() async throws {
+    private static func nominate(on chain: FakeChain) async throws {
         let parameters = chain.genesis.parameters
         let draft = ProposalDraft(
             title: "Board", body: "",
@@ -27,9 +29,9 @@ struct ElectionRoutesTests {
             .community(.propose(ProposalSubmission(draft), discussion: 60_000)),
             .community(.setProfile(PublicProfile(name: "Alice", statement: "Thrift", link: ""))),
         ])
-        for person in [alice, bob, voter] {
+        for person in [FakeChain.alice, FakeChain.bob, FakeChain.validator] {
             try await chain.run(
-                [.committee(.stand(id, deposit: parameters.depositBase))], from: person)
+                [.committee(.stand(ProposalID(1), deposit: parameters.depositBase))], from: person)
         }
     }
 
@@ -74,8 +76,34 @@ struct ElectionRoutesTests {
         }
     }
 
-    @Test func `ballots name candidates, a tie is disclosed, and winners are seated`() async throws
-    {
+    @Test func `approval ballots name candidates, and a tie is disclosed`() async throws {
+        chain.makeBlock(afterSeconds: 61)
+        chain.makeBlock()
+        try await withServer(chain) { client throws in
+            try await chain.run([.approve([0, 1, 2], on: client.get(path).decoded())], from: voter)
+            let counted: ProposalJSON = try await client.get(path).decoded()
+            let (election, count) = try #require(
+                counted.election.flatMap { election in
+                    counted.tally.approval.map { (election, $0) }
+                })
+            #expect(
+                count.qualified == [0, 1, 2] && count.winners == [0, 1] && count.used == Amount(2))
+            #expect(count.needed.value == counted.tally.yes.value * 3 / 5 + 1)
+            #expect(election.winners.map(\.text) == [alice.text, bob.text])
+            #expect(election.tied.count == 3 && election.mandate == nil)
+            let own = try await client.get("/v1/accounts/\(voter.text)/votes").items.first
+            #expect(own?["approved"] as? [Int] == [0, 1, 2])
+            #expect(own?["labels"] as? [String] == [alice.text, bob.text, voter.text])
+
+            for _ in 0..<3 { chain.makeBlock(afterSeconds: 300) }
+            let ended: ProposalJSON = try await client.get(path).decoded()
+            #expect(ended.status == .executed && ended.winners == [0, 1])
+        }
+    }
+
+    @Test func `cumulative ballots name candidates, and winners are seated`() async throws {
+        let chain = FakeChain(revision: .six)
+        try await Self.nominate(on: chain)
         try await chain.run([
             .staking(.delegate(validator: voter.address, amount: Amount(300_000_000)))
         ])

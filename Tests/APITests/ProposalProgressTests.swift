@@ -174,6 +174,12 @@ struct KindRoutesTests {
         .contract(.call(to, code: nil, method: "go", terms)), .contract(.setKeeper(to, to)),
         .contract(.migrate(to, code: .zero, arguments: [], depositMax: .zero)),
         .resumeContract(to), .community(.amendCharter),
+        .community(.approvalPoll(ApprovalPoll(options: [PollOption("a")], winners: 1))),
+        .community(
+            .fundingRound(
+                FundingRound(
+                    asset: .native, budget: Amount(1),
+                    bids: [Bid("a", recipient: to, amount: Amount(1), over: 1)]))),
         .community(.budget(manager: to, AssetBalance(amount: Amount(1)), over: 1, lifetime: 2)),
         .community(
             .grant(

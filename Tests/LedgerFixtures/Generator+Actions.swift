@@ -62,6 +62,7 @@ extension Generator {
             onProposal({ $0.status == .draft }, { .community(.revise($0, submission())) })
         case .comment: (account(), comment())
         case .castRanking: (account(), castRanking())
+        case .castApproval: (account(), castApproval())
         default: committeeAction(kind)
         }
     }

@@ -178,8 +178,10 @@ extension Generator {
 }
 
 extension ProposalView {
-    /// Like the proposal's `approval`; in an election, an even split among the first candidates.
+    /// Like the proposal's `approval`. It approves every option, or splits evenly among the first
+    /// candidates.
     var approval: Action {
+        if let count = proposal.vote?.approval { return ballot(approving: count.options.indices) }
         guard let list = candidates, let seats = proposal.vote?.election?.seats else {
             return proposal.approval
         }

@@ -49,6 +49,8 @@ extension Generator {
         case .vesting: .community(vesting())
         case .describe: .community(.describe(publicProfile()))
         case .amendCharter: .community(.amendCharter)
+        case .approvalPoll: .community(.approvalPoll(approvalPoll()))
+        case .fundingRound: .community(.fundingRound(fundingRound()))
         case .appointCommittee: .committee(.appoint(appointment()))
         case .electCommittee: .committee(.elect(electionPlan()))
         case .suspendCommittee: .committee(.suspend(name: electedName()))
@@ -75,7 +77,7 @@ extension Generator {
         return ParameterChange(name: dice.usually([id.name]) ?? text(), value: value)
     }
 
-    private func payment() -> TreasuryPayment {
+    func payment() -> TreasuryPayment {
         // A few of the larger payments exhaust the outflow limits, so some executions fail.
         let large = Queries.balance(of: ModuleAccounts.treasury, over: state).value / 12
         return TreasuryPayment(

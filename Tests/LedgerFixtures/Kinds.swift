@@ -19,7 +19,7 @@ enum DecisionKind: CaseIterable {
     case cancelQueued, upgrade, cancelUpgrade, pauseContract, resumeContract
     case storeCode, createContract, callContract, migrateContract, setKeeper
     case budget, grant, vesting, describe, appointCommittee, electCommittee, suspendCommittee
-    case amendCharter, misplaced
+    case amendCharter, approvalPoll, fundingRound, misplaced
 
     init(_ decision: Decision) {
         self =
@@ -43,6 +43,8 @@ enum DecisionKind: CaseIterable {
             case .community(.vesting): .vesting
             case .community(.describe): .describe
             case .community(.amendCharter): .amendCharter
+            case .community(.approvalPoll): .approvalPoll
+            case .community(.fundingRound): .fundingRound
             case .committee(.appoint): .appointCommittee
             case .committee(.elect): .electCommittee
             case .committee(.suspend): .suspendCommittee

@@ -134,6 +134,16 @@ extension NodeClientTests {
         let approved = try await node.verified(Routes.motion, "1").value
         #expect(approved.approvals.count == 2)
         _ = try await send(.execute(approved), by: 1)
+        // Twelve later motions leave only this one's hash in the state.
+        let later = (2...13).flatMap {
+            [
+                Action.openMotion(content),
+                .committee(.execute(MotionID($0), contentHash: content.hash)),
+            ]
+        }
+        let result = try await node.send(
+            later, signedBy: TestNetwork.userKey(1), feeLimit: Amount(1_000_000))
+        #expect(result.status == "ok")
         let ended = try await node.verified(Routes.motion, "1").value
         #expect(ended.status == .executed && ended.actions?.count == 1)
     }

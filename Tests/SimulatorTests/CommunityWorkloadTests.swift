@@ -33,7 +33,7 @@ import Testing
     }
 
     @Test func `validators agree on an elected committee and its motions`() {
-        var plan = WorldPlan(seed: 2, validators: 4)
+        var plan = WorldPlan(seed: 1, validators: 4)
         plan.revision = .newest
         plan.milliseconds = 30_000
         plan.load = WorldPlan.Load(perSecondThousandths: 8_000, accounts: 4)

@@ -155,11 +155,11 @@ import Testing
     }
 
     @Test(arguments: [
-        ("949977.49978 ALT", "949 977.49 ALT"), ("1000 ALT", "1000 ALT"), ("1.234 ALT", "1.23 ALT"),
-        ("1000000.001 ALT", "1 000 000 ALT"), ("0.000129 ALT", "0.000129 ALT"),
+        ("949977.49978 ALT", "949977.49 ALT"), ("1000 ALT", "1000 ALT"), ("1.234 ALT", "1.23 ALT"),
+        ("1000000.001 ALT", "1000000 ALT"), ("0.000129 ALT", "0.000129 ALT"),
         ("10.5 ALT", "10.5 ALT"), ("100.009 ALT", "100 ALT"),
     ])
-    func `amounts are rounded down, and grouped without ambiguity`(exact: String, shown: String) {
+    func `amounts are rounded down, in the format of exact ones`(exact: String, shown: String) {
         #expect(RoundedAmount.print(exact) == shown)
         #expect(FittedText.words(of: "has \(shown) left") == ["has", shown, "left"])
     }

@@ -10,7 +10,7 @@ struct CommitteeFigures {
     private static let count = CandidateList.countMax
     private static let deposit = Amount(10_000_000)
 
-    /// Whether every list is full: members, their keys, queue, history, actions and shares.
+    /// Whether every list is full: members, their keys, queue, history, actions and ticks.
     private let isWorstCase: Bool
     private var report: Report
     private var chain = LedgerChain(accounts: 2 * count, [("consensus.epochLength", 100_000)])
@@ -175,16 +175,11 @@ struct CommitteeFigures {
 
         let hash = chain.proposal(id).contentHash
         let list = CommitteeQueries.candidates(of: id, over: chain.state)
-        let parts = isWorstCase ? seats : 2
-        let ballots = block { voter in
-            let shares = (voter..<voter + parts).map {
-                VoteShare(people[$0 % Self.count], weight: UInt16(10_000 / parts))
-            }
-            let cast = AllocationCast(
-                proposal: id, contentHash: hash, candidatesHash: list.hash, shares: shares)
-            return .committee(.castAllocation(cast))
-        }
-        time("castAllocation", ballots)
+        let cast = ApprovalCast(
+            proposal: id, contentHash: hash, candidatesHash: list.hash,
+            approved: Array(0..<UInt8(isWorstCase ? Self.count : seats)))
+        let ballots = block { _ in .community(.castApproval(cast)) }
+        time("castApproval", ballots)
         chain.append(ballots)
         let abstention = BallotCast(
             proposal: id, contentHash: hash, weights: BallotWeights(abstain: 10_000))

@@ -35,6 +35,22 @@ enum CommunityFigures {
             if reported.insert(name).inserted { add(name, cost, to: &report) }
         }
         measureDebate(on: &chain, into: &report)
+        measureRound(on: &chain, into: &report)
+    }
+
+    /// `ColdBlockFigures` times the ballots.
+    private static func measureRound(on chain: inout LedgerChain, into report: inout Report) {
+        let bids = chain.accounts.addresses.prefix(ApprovalTally.optionsMax).enumerated().map {
+            Bid("bid \($0)", recipient: $1, amount: Amount(1_000), over: Milliseconds.day)
+        }
+        let round = FundingRound(asset: .native, budget: Amount(32_000), bids: bids)
+        let draft = ProposalDraft(
+            title: "t", body: "", decisions: [.community(.fundingRound(round))],
+            deposit: Amount(10_000_000))
+        let proposal = CommunityAction.propose(ProposalSubmission(draft), discussion: 0)
+        let submissions = (0..<8).map { chain.transaction([.community(proposal)], from: $0) }
+        let (time, gas) = chain.cost(of: submissions, times: 9)
+        add("propose 32 streamed bids", (time / 8, UInt64(gas / 8)), to: &report)
     }
 
     /// Proposal 1 is a vote on 8 options, and each account then revises a draft of its own.

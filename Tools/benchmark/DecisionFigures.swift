@@ -71,22 +71,19 @@ extension ProposalVote {
         let power = totalPower / 10 * 9 / UInt64(count)
         let ranking = ranked.map { Ranking(Array(1...UInt8($0.optionCount + 1))) }
         ranked?.leader = 0
-        let allocation = election.map { tally in
-            Allocation(
-                (0..<tally.seats).map { VoteShare($0, weight: 10_000 / UInt16(tally.seats)) })
-        }
+        let approved = (approval?.options.indices ?? 0..<0).map { UInt8($0) }
         let split = BallotWeights(yes: 7_000, no: 2_000, abstain: 1_000)
-        let weights = ranking?.summary ?? (allocation == nil ? split : BallotWeights(yes: 10_000))
+        let weights = ranking?.summary ?? (approved.isEmpty ? split : BallotWeights(yes: 10_000))
         for index in 0..<count {
             let amounts = Tally.split(power, by: weights)
             let voter = Address(Digest(.message, Accounts.seed(index)).bytes)
             var ballot = Ballot(
                 weights: weights, own: power, amounts: amounts, height: openedHeight,
                 reason: "for these good reasons")
-            (ballot.ranking, ballot.allocation) = (ranking, allocation)
+            (ballot.ranking, ballot.approved) = (ranking, approved)
             state.write(.ballot(id, voter), ballot)
             if let ranking { ranked?.matrix.add(power, along: ranking) }
-            if let allocation { election?.add(power, by: allocation) }
+            approval?.add(power, to: approved)
             tally.yes += amounts.yes
             tally.no += amounts.no
             tally.abstain += amounts.abstain

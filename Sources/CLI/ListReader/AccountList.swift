@@ -389,12 +389,16 @@ public final class AccountList {
     }
 
     /// Accounts for every row and column.
-    public var summary: [String] {
+    public var summary: [String] { summary(usesNames: false) }
+
+    package func summary(usesNames: Bool) -> [String] {
         let count = rows.count + skipped.count
         var reasons: [String] = []
         for (reason, _) in skipped where !reasons.contains(reason) { reasons.append(reason) }
         let unread = layout.columns.indices.filter { index in
             !used.contains(layout.columns[index]) && index != table.chosenNameColumn
+                && !(usesNames && table.chosenNameColumn == nil
+                    && table.nameColumns.contains(index))
                 && rows.contains { !$0[index].isEmpty }
         }
         let copied = Set(hasLinksFile ? otherColumns.map(\.index) : [])

@@ -51,7 +51,7 @@ extension World {
             .transfer(to: recipient, asset: .native, amount: Amount(1_000_000))
         }
         switch chances.clients.below(10) {
-        case 0: return [open(.committee(.dissolve))]
+        case 0 where !plan.revision.removesUnsafeActions: return [open(.committee(.dissolve))]
         case 1: return [open(.committee(.setMembers(drawRoster(with: client))))]
         default: return [pay(committee), open(pay(client))]
         }
@@ -83,6 +83,16 @@ extension World {
         let list = CommitteeQueries.candidates(of: proposal.id, over: node.published)
         let first = chances.clients.pick(list.candidates)
         let second = chances.clients.pick(list.candidates.filter { $0 != first })
+        guard proposal.vote?.approval == nil else {
+            let approved = list.candidates.indices.filter {
+                list.candidates[$0] == first || chances.clients.chance(800)
+            }
+            let ballot = ApprovalCast(
+                proposal: proposal.id, contentHash: proposal.contentHash, candidatesHash: list.hash,
+                approved: approved.map { UInt8($0) })
+            transaction.actions = [.community(.castApproval(ballot))]
+            return [sendAsVoter(on: proposal.id, &transaction)]
+        }
         let ballot = AllocationCast(
             proposal: proposal.id, contentHash: proposal.contentHash, candidatesHash: list.hash,
             shares: [

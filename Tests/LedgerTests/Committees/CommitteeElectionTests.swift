@@ -96,7 +96,9 @@ import Testing
 
     // MARK: Counting
 
-    @Test func `a ballot commits to the candidates and divides all its power`() throws {
+    @Test func `a cumulative ballot commits to the candidates and divides all its power`() throws {
+        let world = try ElectionWorld(revision: .six)
+        let net = world.net
         #expect(try net.attempt(world.ballot([])) == "gov.not_voting")
         try world.openVote(candidates: 4)
         func shares(_ pairs: KeyValuePairs<Int, UInt16>) -> [VoteShare<Address>] {
@@ -142,6 +144,70 @@ import Testing
         #expect(try net.skipToEnd(of: id) == .rejected)
         #expect(try net.proposal(id).steps.last?.told == .noMandate)
         #expect(world.board?.roster == CommitteeWorld.trio)
+    }
+
+    @Test func `an approval ballot commits to the candidates`() throws {
+        try world.openVote(candidates: 3)
+        for hash in [nil, Digest.zero] {
+            let cast = ApprovalCast(
+                proposal: id, contentHash: try net.proposal(id).contentHash, candidatesHash: hash,
+                approved: [0])
+            #expect(
+                try net.attempt(.community(.castApproval(cast))) == "election.candidates_differ")
+        }
+        let cumulative = try world.ballot([VoteShare(nominees[0], weight: 10_000)])
+        #expect(try net.attempt(cumulative) == "approval.required")
+    }
+
+    @Test func `winners are seated after the ordinary timelock, and other seats stay empty`() throws
+    {
+        try world.openVote(candidates: 4)
+        try world.cast(1, 1, by: 0..<5)
+        try world.cast(1, 0, 1, 1, by: 5..<8)
+        try net.skip(days: 7)
+        #expect(try net.proposal(id).eta == net.now.advanced(by: 2 * day))
+        // A small holder can no longer demand a second vote.
+        try net.petition(.reopen, id, signers: 1)
+        #expect(try net.skipToEnd(of: id) == .executed)
+        #expect(world.board?.roster == Roster(Array(nominees[..<2]), threshold: 2))
+        #expect(GovernanceQueries.lastProposal(over: net.chain.state) == id)
+        #expect(world.list.candidates.allSatisfy { $0.deposit == .whole(100) })
+    }
+
+    @Test(arguments: [(31, 600), (32, 500)] as [(Int, UInt64)])
+    func `a full list that seats nobody forfeits a fifth above the minimum`(
+        count: Int, left: UInt64
+    )
+        throws
+    {
+        try #require(try world.stand(count - 1, deposit: .whole(600)) == "ok")
+        try world.openVote(candidates: count - 1)
+        #expect(try net.skipToEnd(of: id) == .rejected)
+        #expect(Set(world.list.candidates.map(\.deposit)) == [.whole(left), .whole(100)])
+    }
+
+    @Test func `the opening decides how an election counts at the upgrade`() throws {
+        let net = try CommitteeWorld(term: 100 * day, revision: .six).net
+        let upgrade = try net.approveUpgrade()
+        for days in [14, 4] as [UInt64] { try net.skip(days: days) }
+        let ids = try [(day, "board"), (6 * day, "council")].map { period, name in
+            let plan = ElectionPlan(name: name, seats: 3, threshold: 2)
+            let id = try net.submit(.of([[.committee(.elect(plan))]]), discussion: period)
+            for member in Community.members.suffix(3) {
+                try net.send(.committee(.stand(id, deposit: .whole(100))), from: member)
+            }
+            return id
+        }
+        try net.wait(hours: 25)
+        try net.activate(upgrade)
+        try net.wait(for: ids[1], toLeave: .draft, .deposit)
+        #expect(try ids.map { try net.proposal($0).vote?.approval != nil } == [false, true])
+        let early = try net.view(ids[0]).ballot(approving: [0])
+        #expect(try net.attempt(early) == "approval.not_approval")
+        for id in ids {
+            for voter in Community.operators { try net.send(net.view(id).approval, from: voter) }
+        }
+        #expect(try ids.map(net.outcome) == [.executed, .executed])
     }
 }
 

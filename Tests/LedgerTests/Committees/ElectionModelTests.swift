@@ -7,8 +7,9 @@ import Testing
 @testable import Ledger
 @testable import LedgerFixtures
 
+/// Cumulative elections. `ApprovalModelTests` covers those of version 7.
 @Suite struct ElectionModelTests {
-    @Test(arguments: Revision.newestTwo)
+    @Test(arguments: [Revision.five, .six])
     func `counters equal a recount, and the winners are those of the model`(revision: Revision)
         throws
     {

@@ -80,9 +80,13 @@ struct ElectionWorld {
         return .committee(.castAllocation(cast))
     }
 
-    /// - Parameter weights: basis points for each candidate, in nomination order.
+    /// - Parameter weights: basis points for each candidate, in nomination order. In an approval
+    ///   vote, any weight approves.
     func ballot(weights: [UInt64]) throws -> Action {
-        try ballot(
+        guard try vote().approval == nil else {
+            return try net.view(id).ballot(approving: weights.indices.filter { weights[$0] > 0 })
+        }
+        return try ballot(
             zip(list.candidates, weights).filter { $1 > 0 }.map {
                 VoteShare($0.account, weight: UInt16($1))
             })

@@ -20,10 +20,11 @@ struct MotionModel {
     struct Entry {
         let author: Address
         let effects: [Effect]
-        let expiry: UInt64
+        var expiry: UInt64
         var votes: [Address: Bool]
         var status = "open"
         var holdsDeposit = true
+        var waitEnd: UInt64?
     }
 
     let isElected: Bool
@@ -31,6 +32,8 @@ struct MotionModel {
     var threshold: Int
     var active: Set<Address>
     var termEnd = UInt64.max
+    /// How long an approved motion waits, and how long it can then run. Nil without waits.
+    var wait: (delay: UInt64, window: UInt64)?
     var balance: UInt64 = 0
     var now: UInt64 = 0
     var motions: [Entry] = []
@@ -73,10 +76,12 @@ struct MotionModel {
                 Entry(
                     author: sender, effects: effects, expiry: now + lifetime, votes: [sender: true])
             )
+            beginWait(of: motions.count - 1)
         case .vote(let id, let approves):
             guard open.contains(id) else { return motions[id].status }
             if let failure = act(as: sender) { return failure }
             motions[id].votes[sender] = approves
+            if approves { beginWait(of: id) }
             if members.count - voters(on: id, approving: false).count < threshold {
                 end(id, as: "rejected")
             }
@@ -102,8 +107,18 @@ struct MotionModel {
         return nil
     }
 
+    private mutating func beginWait(of id: Int) {
+        guard let wait, motions[id].waitEnd == nil,
+            voters(on: id, approving: true).count >= threshold
+        else { return }
+        (motions[id].waitEnd, motions[id].expiry) = (
+            now + wait.delay, now + wait.delay + wait.window
+        )
+    }
+
     private mutating func execute(_ id: Int) -> String? {
         guard voters(on: id, approving: true).count >= threshold else { return "below threshold" }
+        guard wait == nil || now >= motions[id].waitEnd ?? .max else { return "waiting" }
         end(id, as: "executed")
         for effect in motions[id].effects {
             switch effect {

@@ -18,7 +18,7 @@ import Testing
         }
         let refusals = [
             "executed", "rejected", "withdrawn", "expired", "voided", "not a member", "term ended",
-            "below threshold", "failing action", "elected",
+            "below threshold", "failing action", "elected", "waiting",
         ]
         let wanted =
             refusals.map { "executeMotion: \($0)" } + [
@@ -81,15 +81,17 @@ private struct MotionRun {
         let (roster, isElected) = (
             Roster(Community.members.dropLast(), threshold: 2), seed % 2 == 0
         )
-        // Version 6 is the last without waits, which `OversightModel` covers.
         world =
             try isElected
-            ? CommitteeWorld(term: Self.term, roster, revision: min(revision, .six))
+            ? CommitteeWorld(term: Self.term, roster, revision: revision)
             : CommitteeWorld(roster, tokens: 0, revision: revision)
         model = MotionModel(
             isElected: isElected, members: roster.members, threshold: 2,
             active: isElected ? Set(roster.members) : [Mainnet.alice])
         if isElected { model.termEnd = net.chain.genesis.time.value + Self.term }
+        if isElected, revision.requiresCommitteeDelay {
+            model.wait = (3 * Milliseconds.day, 14 * Milliseconds.day)
+        }
         let custody = Custody(SignerSet(Community.keys[0]), guardians: Self.guardians)
         for member in Self.guarded { try net.send(.account(.setAuthority(custody)), from: member) }
     }

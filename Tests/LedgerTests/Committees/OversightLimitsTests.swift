@@ -233,6 +233,31 @@ import Testing
         try net.chain.auditRecords()
     }
 
+    @Test func `a board's former representative has no power in votes that open later`() throws {
+        let world = try staked(.six, delay: 0)
+        let net = world.net
+        try #require(try world.run(bobRepresents) == "ok")
+        let upgrade = try net.approveUpgrade()
+        try net.wait(days: 19)
+        let earlier = try net.propose([.payBob(2_000)])
+        try net.activate(upgrade)
+        let later = try net.propose([.payBob(2_000)])
+        func ballot(of voter: Address, on id: ProposalID) throws -> Ballot {
+            try #require(GovernanceQueries.ballot(of: voter, on: id, over: net.chain.state))
+        }
+        for id in [earlier, later] { try net.send(net.ballot(on: id), from: Mainnet.bob) }
+        #expect(try ballot(of: Mainnet.bob, on: earlier).received >= 1_000 * Community.token)
+        #expect(try ballot(of: Mainnet.bob, on: later).received == 0)
+
+        // The board can still vote by a motion, which takes nothing from Bob a second time.
+        #expect(try world.run(net.ballot(on: later)) == "ok")
+        let powers = try [Mainnet.bob, CommitteeWorld.board].map {
+            try ballot(of: $0, on: later).power
+        }
+        #expect(powers[1] >= 1_000 * Community.token)
+        #expect(try net.proposal(later).vote?.tally.yes == powers[0] + powers[1])
+    }
+
     // MARK: Restarts and counts
 
     @Test(arguments: Revision.newestTwo)

@@ -7,6 +7,7 @@ import Testing
 @testable import Ledger
 @testable import LedgerFixtures
 
+/// Only an election that opened under version 6 has a ratification.
 @Suite struct RatificationTests {
     private static let day = Milliseconds.day
     private static let winners = Array(ElectionWorld.nominees.prefix(3))
@@ -17,7 +18,7 @@ import Testing
         weights: [UInt64] = [3_400, 3_300, 3_300]
     ) throws -> ElectionWorld {
         let world = try ElectionWorld(
-            plan, term: boardTerm, edit: { $0.setCommitteeDelay(days: delay) })
+            plan, revision: .six, term: boardTerm, edit: { $0.setCommitteeDelay(days: delay) })
         try world.openVote(candidates: 3)
         for voter in Community.operators.prefix(3) {
             try world.net.send(world.ballot(weights: weights), from: voter)
@@ -152,7 +153,7 @@ import Testing
     }
 
     @Test func `no ballot raises the minimum share`() throws {
-        let world = try ElectionWorld()
+        let world = try ElectionWorld(revision: .six)
         try world.openVote(candidates: 4)
         try world.cast(8_000, 2_000, by: 0..<2)
         // A twelfth of the 20 % quorum.

@@ -58,9 +58,11 @@ final class Mainnet {
         Queries.balance(of: account, asset: asset, over: chain.state).value / Community.token
     }
 
-    func proposal(_ id: ProposalID) throws -> Proposal {
-        try #require(GovernanceQueries.proposal(id, over: chain.state)).proposal
+    func view(_ id: ProposalID) throws -> ProposalView {
+        try #require(GovernanceQueries.proposal(id, over: chain.state))
     }
+
+    func proposal(_ id: ProposalID) throws -> Proposal { try view(id).proposal }
 
     // MARK: Time
 

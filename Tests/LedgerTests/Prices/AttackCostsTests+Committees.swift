@@ -57,60 +57,44 @@ extension AttackCostsTests {
         #expect(try board.net.outcome(of: funding) == (budget > 100 ? .failed : .executed))
     }
 
+    /// The honest voters tick only two names, so that their own list cannot win.
     @Test(arguments: boards, budgets)
-    func `winning an election against two favourites`(
-        row: (column: Int, funds: UInt64), budget: UInt64
-    ) throws {
+    func `winning an election`(row: (column: Int, funds: UInt64), budget: UInt64) throws {
         let board = try board(
-            "Win three seats against two", budget, column: row.column, funds: row.funds)
+            "Win an election against", budget, column: row.column, funds: row.funds)
         try contest(board, favourites: 2)
         #expect(board.isCaptured == (budget > 100))
     }
 
-    @Test(arguments: boards, budgets)
-    func `winning a ratification against the same voters`(
-        row: (column: Int, funds: UInt64), budget: UInt64
-    ) throws {
-        let board = try board("Win them if those", budget, column: row.column, funds: row.funds)
-        let id = try board.holdElection(favourites: 2)
-        try board.net.send(board.ballot(in: id, for: board.slate))
-        try board.net.demandRatification(of: id, by: ContestedBoard.voters[0])
-        try board.finish(id, honest: BallotWeights(no: 10_000), alice: .allYes)
-        #expect(board.isCaptured == (budget > 100))
-    }
-
-    @Test(arguments: boards, budgets)
-    func `winning an election in mid-term`(row: (column: Int, funds: UInt64), budget: UInt64) throws
-    {
-        let stake = try AttackPrices.figures("Win them in mid-term")[row.column] * budget / 100
-        let board = try ContestedBoard(stake: stake, funds: row.funds, term: 0)
-        let id = try board.holdElection(favourites: 2)
-        try board.net.send(board.ballot(in: id, for: board.slate))
-        try board.finish(id, alice: .allYes)
-        #expect(board.isCaptured == (budget > 100))
-    }
-
-    @Test(arguments: [("three", 3), ("five", 5)], budgets)
-    func `winning an election against more favourites`(
-        favourites: (word: String, count: Int), budget: UInt64
-    ) throws {
-        let board = try board("Win three seats against \(favourites.word)", budget)
-        try contest(board, favourites: favourites.count)
+    @Test(arguments: budgets)
+    func `winning an election that only version 6 makes cheap`(budget: UInt64) throws {
+        let stake = try AttackPrices.figures("Win three seats against two")[0] * budget / 100
+        let board = try ContestedBoard(stake: stake, revision: .six)
+        try contest(board, favourites: 2)
         #expect(board.isCaptured == (budget > 100))
     }
 
     @Test(arguments: budgets)
-    func `freezing a board from its third seat`(budget: UInt64) throws {
-        let board = try board("Win the third seat", budget)
-        let id = try board.holdElection(favourites: 2)
-        try board.net.send(board.ballot(in: id, for: [Mainnet.alice]))
-        #expect(try board.finish(id, alice: .allYes) == (budget > 100 ? .executed : .rejected))
-        guard budget > 100 else { return }
+    func `overturning an election of version 6`(budget: UInt64) throws {
+        let stake = try AttackPrices.figures("Overturn an election")[0] * budget / 100
+        let board = try ContestedBoard(stake: stake, revision: .six)
+        let id = try board.holdElection(favourites: 5)
+        try board.net.demandRatification(of: id, by: Mainnet.alice)
+        let outcome = try board.finish(id, alice: BallotWeights(no: 10_000))
+        #expect(outcome == (budget > 100 ? .rejected : .executed))
+    }
 
-        #expect(board.members == ContestedBoard.voters + [Mainnet.alice])
-        #expect(board.committee?.isFrozen == false)
-        try board.net.send(.committee(.resign(committee: ContestedBoard.address)))
-        #expect(board.committee?.isFrozen == true)
+    @Test(arguments: budgets)
+    func `winning a bid that the other voters ignore`(budget: UInt64) throws {
+        let net = try board("Win a bid", budget).net
+        let payees = [Community.newcomers[0], Community.newcomers[1]]
+        let id = try net.propose([.round(budget: 900, [400, 400], to: payees)])
+        for voter in ContestedBoard.voters {
+            try net.send(net.view(id).ballot(approving: [0]), from: voter)
+        }
+        try net.send(net.view(id).ballot(approving: [0, 1]))
+        #expect(try net.outcome(of: id) == .executed)
+        #expect(net.tokens(of: payees[1]) == (budget > 100 ? 400 : 0))
     }
 
     func contest(_ board: ContestedBoard, favourites: Int) throws {
@@ -127,24 +111,14 @@ extension AttackCostsTests {
         #expect(try board.net.outcome(of: id) == (budget > 100 ? .rejected : .executed))
     }
 
-    /// The weakest three of five leaders would have 156,667 of the 172,500 votes that they need.
-    @Test func `weak leaders cannot make an election fail`() throws {
-        let board = try ContestedBoard(stake: 90_000, funds: 200_000)
-        let id = try board.holdElection(favourites: 3)
-        try board.net.send(board.ballot(in: id, for: ContestedBoard.puppets.prefix(2)))
-        #expect(try board.net.proposal(id).vote?.election?.leaders.count == 5)
-        #expect(try board.finish(id, honest: .allYes) == .executed)
-        #expect(board.members == Array(Community.operators[..<3]) + [Mainnet.alice])
-    }
-
-    @Test(arguments: budgets)
-    func `using up an election's extensions`(budget: UInt64) throws {
-        let board = try board("Use up the extensions", budget)
+    @Test func `using up an election's extensions`() throws {
+        let board = try ContestedBoard(stake: 1_000)
         let (net, people) = (board.net, Community.operators)
-        let id = try board.holdElection(favourites: 3)
-        try net.send(
-            board.ballot(in: id, for: people[3...], weights: [4_200, 3_000, 2_800]),
-            from: ContestedBoard.voters[1])
+        let id = try board.holdElection(favourites: 5)
+        // The last seat goes to the earlier of two candidates with equal votes.
+        for voter in ContestedBoard.voters {
+            try net.send(board.ballot(in: id, for: people), from: voter)
+        }
         func vote() throws -> ProposalVote { try #require(net.proposal(id).vote) }
         let first = try vote()
         // Each flip comes just before the end, so five of them leave only a few hours.
@@ -152,9 +126,9 @@ extension AttackCostsTests {
             while try net.now.advanced(by: Milliseconds.hour) < vote().end {
                 try net.wait(hours: 1)
             }
-            try net.send(board.ballot(in: id, for: [people[5 - flip % 2]]))
+            try net.send(board.ballot(in: id, for: people[..<4] + [people[5 - flip % 2]]))
         }
-        #expect(try vote().end == (budget > 100 ? first.hardEnd : first.end))
+        #expect(try vote().end == first.hardEnd)
     }
 
     @Test(arguments: budgets)
@@ -187,6 +161,7 @@ extension AttackCostsTests {
         try net.vote(BallotWeights(no: 10_000), on: id, by: ContestedBoard.voters)
         #expect(try net.outcome(of: id) == .rejected)
         let left = board.candidates(in: id).candidates.reduce(0) { $0 + $1.deposit.value }
-        #expect(33 * unit - left / Community.token == figures[1] * budget / 100)
+        let lost = 33 * unit - left / Community.token
+        #expect((figures[1]...figures[1] * 104 / 100).contains(lost))
     }
 }

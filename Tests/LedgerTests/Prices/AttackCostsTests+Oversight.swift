@@ -115,19 +115,6 @@ extension AttackCostsTests {
     }
 
     @Test(arguments: budgets)
-    func `forcing a second round`(budget: UInt64) throws {
-        let figures = try AttackPrices.figures("Force a ratification")
-        let board = try ContestedBoard(stake: figures[0] * budget / 100)
-        let (net, id) = (board.net, try board.holdElection(favourites: 5))
-        try net.demandRatification(of: id, by: Mainnet.alice)
-        let due = try #require(try net.proposal(id).eta)
-        #expect(
-            try board.finish(id, honest: .allYes, alice: BallotWeights(veto: 10_000)) == .executed)
-        let days = (net.now.value - due.value + Milliseconds.day / 2) / Milliseconds.day
-        #expect(days == (budget > 100 ? figures[1] : 0))
-    }
-
-    @Test(arguments: budgets)
     func `suspending a committee unopposed`(budget: UInt64) throws {
         let figures = try AttackPrices.figures("Suspend a committee")
         let board = try ContestedBoard(stake: figures[0] * budget / 100, term: 0)

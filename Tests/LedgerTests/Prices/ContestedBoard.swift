@@ -85,10 +85,14 @@ struct ContestedBoard {
         return id
     }
 
-    /// - Parameter weights: equal by default.
+    /// - Parameter weights: in a cumulative election; equal by default.
     func ballot(in id: ProposalID, for choices: some Collection<Address>, weights: [UInt16]? = nil)
         throws -> Action
     {
+        if try net.proposal(id).vote?.approval != nil {
+            let indexes = choices.compactMap(candidates(in: id).index)
+            return try net.view(id).ballot(approving: indexes.sorted())
+        }
         let equal = (0..<choices.count).map { UInt16((10_000 + $0) / choices.count) }
         let cast = AllocationCast(
             proposal: id, contentHash: try net.proposal(id).contentHash,
@@ -122,7 +126,7 @@ struct ContestedBoard {
         return .committee(.execute(id, contentHash: content.hash))
     }
 
-    /// Opens a vote in which the honest voters divide their power among their favourites.
+    /// Opens a vote in which the honest voters back their favourites.
     func holdElection(favourites: Int) throws -> ProposalID {
         let id = try callElection(Community.operators + slate)
         try net.wait(hours: 25)

@@ -10,7 +10,7 @@ import StateTree
 /// of favourites, because attacks need some moves often and others not at all.
 final class Attacker {
     private enum Pattern: CaseIterable {
-        case act, propose, move, aimProposal, aimMotion, repeatLast, vote, execute, petition
+        case act, propose, move, aimProposal, aimMotion, repeatLast, vote, execute, petition, stand
     }
 
     private static let aimedActions: [ActionType] = [
@@ -18,6 +18,7 @@ final class Attacker {
     ]
     private static let aimedDecisions: [DecisionKind?] = [
         nil, .spend, .budget, .recallStream, .pause, .appointCommittee, .suspendCommittee,
+        .electCommittee, .fundingRound,
     ]
 
     private let net: SearchChain
@@ -95,6 +96,10 @@ final class Attacker {
                     PetitionSignature(proposal: $0.id, kind: dice.pick(PetitionKind.allCases)))
             }
             if !signatures.isEmpty { try net.append(signatures.map { (leader, [$0]) }) }
+        case .stand:
+            guard let election = net.proposals(.draft).last(where: \.isElection) else { return }
+            let candidacy = Action.committee(.stand(election.id, deposit: .whole(100)))
+            try net.append(SearchChain.puppets.map { ($0, [candidacy]) })
         }
     }
 
@@ -141,6 +146,9 @@ final class Attacker {
         case .budget: return .budgeting(tokens, for: leader)
         case .appointCommittee: return .appointing(Roster(SearchChain.puppets, threshold: 2))
         case .suspendCommittee: return .suspending()
+        case .electCommittee: return .electing()
+        case .fundingRound:
+            return .round(budget: tokens, [tokens, 1], to: [leader, Outcomes.staff])
         default: return generator.decision(kind)
         }
     }
@@ -161,6 +169,12 @@ final class Attacker {
             GovernanceQueries.ballot(of: leader, on: $0.id, over: net.state) == nil
                 || dice.oneIn(16)
         }.map { proposal -> Action in
+            if let count = proposal.vote?.approval, let view = net.view(proposal.id), !dice.oneIn(4)
+            {
+                let own = view.options(ofAttacker: true)
+                let extra = dice.pick([[], Array(count.options.indices), [0]])
+                return view.ballot(approving: Set(own + extra).sorted())
+            }
             let weights = weights(on: proposal)
             guard weights == .allYes, proposal.isElection || proposal.vote?.ranked != nil,
                 let view = GovernanceQueries.proposal(proposal.id, over: net.state)

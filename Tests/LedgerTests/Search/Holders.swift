@@ -45,6 +45,7 @@ final class Holders {
         let holder = SearchChain.holders[index]
         if dice.oneIn(8) { try callEmergencyVote(as: holder) }
         if dice.oneIn(8) { try payAnybody(as: holder) }
+        if net.revision.hasApprovalVotes, dice.oneIn(24) { try callApprovalVote(as: holder) }
         try object(as: holder)
         if index == 0 {
             try fundOrRecall(as: holder)
@@ -96,6 +97,21 @@ final class Holders {
         net.outcomes.check(.lateEmergencyVote, isKept: isOpen, begunAt: height, on: net)
     }
 
+    /// An election in which the attacker can stand, or a round in which it has a bid.
+    private func callApprovalVote(as holder: Address) throws {
+        guard dice.oneIn(2) else {
+            let payees = [SearchChain.puppets[0], Outcomes.staff, Community.operators[0]]
+            let round = Decision.round(
+                budget: dice.pick([900, 9_000]), [400, 300, 200], to: payees)
+            _ = try propose([round], as: holder)
+            return
+        }
+        let plan = ElectionPlan(name: "council", seats: 3, threshold: 2)
+        guard let id = try propose([.committee(.elect(plan))], as: holder) else { return }
+        let candidacy = Action.committee(.stand(id, deposit: .whole(100)))
+        try net.append(Community.operators.prefix(3).map { ($0, [candidacy]) })
+    }
+
     /// The votes that end first come first. Nothing that the attacker could pass alone is *fast*.
     private func vote(as holder: Address) throws {
         let open = net.proposals(.voting).filter { $0.track > .fast }
@@ -103,8 +119,13 @@ final class Holders {
         let ballots = open.lazy.compactMap { [self] proposal -> Action? in
             let isLiked =
                 proposal.isSuspension ? distrustsBoard : net.outcomes.wanted.contains(proposal.id)
-            return needsBallot(of: holder, on: proposal, isYes: isLiked)
-                ? proposal.ballot(isLiked ? .allYes : Self.no) : nil
+            guard needsBallot(of: holder, on: proposal, isYes: isLiked) else { return nil }
+            guard isLiked, proposal.vote?.approval != nil, let view = net.view(proposal.id) else {
+                return proposal.ballot(isLiked ? .allYes : Self.no)
+            }
+            // They overlook some honest options, which must not help the attacker's.
+            let honest = view.options(ofAttacker: false)
+            return view.ballot(approving: honest.filter { $0 == honest.first || !dice.oneIn(6) })
         }.prefix(Self.ballotsMax)
         guard !ballots.isEmpty else { return }
         try net.append(ballots.map { (holder, [$0]) })
@@ -161,10 +182,9 @@ final class Holders {
         }
         guard proposal.status.isFinal || net.now > task.deadline else { return }
         let tally = proposal.vote?.tally ?? .zero
-        // A vote has the representatives of its snapshot, so that is when it begins.
         net.outcomes.check(
             .lateRecall, isKept: proposal.status == .executed,
-            begunAt: proposal.vote?.snapshot ?? task.height, opposition: tally.no + tally.veto,
+            begunAt: proposal.vote?.openedHeight ?? task.height, opposition: tally.no + tally.veto,
             on: net)
         recall = nil
     }

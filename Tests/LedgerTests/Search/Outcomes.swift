@@ -12,6 +12,8 @@ struct Finding: Hashable, Sendable {
         case raid
         /// A proposal executed although the holders oppose it.
         case takeover
+        /// An approval vote chose an option that its ballots would not pass as a plain proposal.
+        case cheapWinner
         case latePayment, lateRecall, lateEmergencyVote, lostTokens
     }
 
@@ -40,6 +42,8 @@ final class Outcomes {
     var since: Height?
     private var openingEnd = Height(.max)
     private var suspensionsMax = 0
+    /// For each option of an approval vote, the rules of a plain proposal that opened with it.
+    private var plainRows: [ProposalID: [TrackRow]] = [:]
 
     /// Holders let a board manage its stake, describe itself and pay its staff.
     static func isRaid(_ content: MotionContent) -> Bool {
@@ -97,10 +101,37 @@ final class Outcomes {
             suspensionsMax = max(
                 suspensionsMax, net.proposals(.voting).count(where: \.isSuspension))
         }
-        guard status == .executed, !wanted.contains(id), !proposal.isSuspension,
-            proposal.track != .text
+        var isWanted = wanted.contains(id)
+        if vote.approval != nil, let view = net.view(id) {
+            observeApproval(of: view, vote, becoming: status, on: net)
+            isWanted =
+                isWanted && !view.options(ofAttacker: true).contains(where: vote.winners.contains)
+        }
+        guard status == .executed, !isWanted, !proposal.isSuspension, proposal.track != .text
         else { return }
         check(.takeover, isKept: false, begunAt: vote.openedHeight, on: net)
+    }
+
+    private func observeApproval(
+        of view: ProposalView, _ vote: ProposalVote, becoming status: ProposalStatus,
+        on net: SearchChain
+    ) {
+        let (id, decisions) = (view.proposal.id, view.content?.decisions ?? [])
+        if plainRows[id] == nil {
+            let seatings = view.candidates?.candidates.map {
+                Decision.appointing(
+                    Roster([$0.account], threshold: 1), as: decisions.election?.name ?? "")
+            }
+            plainRows[id] = (seatings ?? decisions.fundingRound?.decisions ?? []).compactMap {
+                try? GovernanceQueries.classify([$0], over: net.state).row
+            }
+        }
+        guard status == .executed, let rows = plainRows[id], !rows.isEmpty else { return }
+        let ballots = GovernanceQueries.ballots(of: id, limit: 100, over: net.state).map(\.ballot)
+        for winner in view.proposal.winners.map(Int.init) {
+            let recount = Recount(ballots, total: vote.totalPower, row: rows[winner])
+            check(.cheapWinner, isKept: recount.passes(winner), begunAt: vote.openedHeight, on: net)
+        }
     }
 
     private func recipient(of action: Action) -> Address? {
@@ -114,5 +145,24 @@ final class Outcomes {
         guard account?.authority == .module(Committee.moduleID) else { return false }
         let committee = CommitteeQueries.committee(address, over: net.state)?.committee
         return committee.map { $0.isFrozen && !$0.isElected } ?? true
+    }
+}
+
+extension Recount {
+    fileprivate init(_ ballots: [Ballot], total: UInt64, row: TrackRow) {
+        func fraction(_ ratio: Ratio) -> (Int, Int) {
+            (Int(ratio.numerator), Int(ratio.denominator))
+        }
+        let answers = ballots.map { ballot -> (UInt64, Answer) in
+            let refusal: Answer =
+                ballot.weights.abstain > 0 ? .abstain : ballot.weights.veto > 0 ? .veto : .no
+            let ticks = Set(ballot.approved.map(Int.init))
+            return (ballot.power, ticks.isEmpty ? refusal : .approve(ticks))
+        }
+        self.init(
+            ballots: answers, total: total,
+            thresholds: Thresholds(
+                quorum: fraction(row.quorum), approve: fraction(row.approve),
+                minYes: fraction(row.minYes)))
     }
 }

@@ -57,6 +57,8 @@ final class SearchChain {
 
     func proposal(_ id: ProposalID) -> Proposal? { Governance.find(id, in: State(over: state)) }
 
+    func view(_ id: ProposalID) -> ProposalView? { GovernanceQueries.proposal(id, over: state) }
+
     /// Oldest first.
     func proposals(_ status: ProposalStatus) -> [Proposal] {
         let ids: [ProposalID] = State(over: state).values(
@@ -74,9 +76,11 @@ final class SearchChain {
     /// With the required deposit unless another is given.
     func submission(_ decisions: [Decision], deposit: Amount? = nil) -> Action {
         let required = try? GovernanceQueries.classify(decisions, over: state).requiredDeposit
-        return .submitProposal(
-            ProposalDraft(
-                title: "t", body: "", decisions: decisions, deposit: deposit ?? required ?? .zero))
+        let draft = ProposalDraft(
+            title: "t", body: "", decisions: decisions, deposit: deposit ?? required ?? .zero)
+        return decisions.election == nil
+            ? .submitProposal(draft)
+            : .community(.propose(ProposalSubmission(draft), discussion: 2 * Milliseconds.day))
     }
 
     // MARK: Blocks
@@ -119,5 +123,15 @@ extension Proposal {
         // A ranked vote takes no plain No.
         let accepted = vote?.ranked != nil && weights.no > 0 ? BallotWeights(veto: 10_000) : weights
         return .castBallot(BallotCast(proposal: id, contentHash: contentHash, weights: accepted))
+    }
+}
+
+extension ProposalView {
+    /// The indexes of the candidates or bids that are the attacker's, or of the others.
+    func options(ofAttacker: Bool) -> [Int] {
+        let accounts =
+            candidates?.candidates.map(\.account)
+            ?? content?.decisions.fundingRound?.bids.map(\.recipient) ?? []
+        return accounts.indices.filter { SearchChain.puppets.contains(accounts[$0]) == ofAttacker }
     }
 }

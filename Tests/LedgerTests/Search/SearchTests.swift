@@ -9,7 +9,7 @@ import Testing
 /// A seeded search for attacks on the treasury and on a board (<doc:AttackCosts#Method>).
 @Suite struct SearchTests {
     private static let seedCount = scaled(
-        12, all: 100, full: 1_000, variable: "ALTHING_SEARCH_SEEDS")
+        32, all: 100, full: 1_000, variable: "ALTHING_SEARCH_SEEDS")
 
     @Test func `an attacker with a fifth of the stake breaks no promise`() throws {
         var (kept, drawn) = (Set<Finding.Outcome>(), Set<ActionType>())
@@ -19,7 +19,7 @@ import Testing
             kept.formUnion(search.outcomes.kept.keys)
             drawn.formUnion(search.attacker.drawn)
         }
-        #expect(kept == [.latePayment, .lateRecall, .lateEmergencyVote])
+        #expect(kept == [.latePayment, .lateRecall, .lateEmergencyVote, .cheapWinner])
         #expect(drawn == Set(ActionType.ofAccounts))
     }
 

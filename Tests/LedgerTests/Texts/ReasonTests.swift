@@ -13,6 +13,7 @@ import Texts
         .byProposal(ProposalID(7)), .outflowWait(until: Timestamp(7)), .secondCall,
         .tooFewCandidates, .noMandate, .awaitsAppointment(ProposalID(7)), .ratificationDemanded,
         .awaitsRatification(ProposalID(7)), .ratifies(ProposalID(7)), .endedWith(ProposalID(7)),
+        .noneApproved,
     ]
     private static let all = StoredRejections.all.map(\.reason) + steps
 

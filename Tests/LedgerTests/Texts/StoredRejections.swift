@@ -175,7 +175,14 @@ enum StoredRejections {
         case .optionLabel: .notRanked(ProposalID(7))
         case .notRanked: .rankingRequired(ProposalID(7))
         case .rankingRequired: .rankingIncomplete
-        case .rankingIncomplete: nil
+        case .rankingIncomplete: .approvalNotAlone
+        case .approvalNotAlone: .approvalOptions
+        case .approvalOptions: .approvalLabel(number: 3)
+        case .approvalLabel: .bidAboveBudget(number: 3)
+        case .bidAboveBudget: .notApproval(ProposalID(7))
+        case .notApproval: .approvalRequired(ProposalID(7))
+        case .approvalRequired: .approvalInvalid(options: 3)
+        case .approvalInvalid: nil
         }
     }
 

@@ -146,13 +146,15 @@ struct TwinLives {
     private mutating func draft() -> ProposalDraft {
         let escrow = StakeQueries.escrows(limit: 100, over: steady.state).last?.id
         let actions: [Decision] =
-            switch Int.random(in: 0..<6, using: &random) {
+            switch Int.random(in: 0..<7, using: &random) {
             case 0: [.pause(ModulePause(module: .transfers, duration: 7 * Milliseconds.minute))]
             case 1: [.pay(1_000_000)]
             // Two of them are more than may leave in 30 days. Under version 6, the second fails.
             case 2: [.pay(200_000_000_000)]
             case 3: [.returnStake(escrow ?? EscrowID(1))]
             case 4: [.set("gov.textPlaces", UInt64.random(in: 5...20, using: &random))]
+            // Of two that are open together, the second finds the symbol taken, and fails.
+            case 5: [.createAsset(nextAsset)]
             default: []
             }
         let kind = try? Tracks.classify(
@@ -162,6 +164,14 @@ struct TwinLives {
         return ProposalDraft(
             title: "A proposal", body: "", decisions: actions,
             deposit: chance(1, in: 6) ? kind?.minimumDeposit ?? full : full)
+    }
+
+    private var nextAsset: AssetCreation {
+        let count = Queries.assets(limit: 100, over: steady.state).count
+        return AssetCreation(
+            name: "Coin", asset: Asset(symbol: "coin\(count)", decimals: 0), mintAuthority: .none,
+            allotments: [AssetAllotment(recipient: ClockWorld.people[0].address, amount: Amount(1))]
+        )
     }
 
     private mutating func stake(_ isOperator: Bool) -> Action {

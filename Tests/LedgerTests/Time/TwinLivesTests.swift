@@ -16,7 +16,7 @@ import Testing
 
     @Test(arguments: Revision.newestTwo)
     func `a standstill changes nothing on the chain's own clock`(revision: Revision) throws {
-        var missing = Self.wanted.subtracting(revision > .six ? ["executionFailed", "failed"] : [])
+        var missing = Self.wanted
         // More lives than the first ones only until every period has ended somewhere.
         for seed in 0..<20 as Range<UInt64> where seed < 3 || !missing.isEmpty {
             var lives = try TwinLives(seed: seed, revision: revision)

@@ -114,7 +114,11 @@ struct ColdBlockFigures {
             }
             return [.representation(RepresentationAction(group: .general, representatives: list))]
         }
-        return [
+        let approval: [(String, Actions)] =
+            chain.approval.map { cast in
+                [("ballot with 32 ticks", { _ in [.community(.castApproval(cast))] })]
+            } ?? []
+        return approval + [
             ("ballot", { _ in [.castBallot(ballot)] }),
             ("ranked ballot", { _ in [.community(.castRanking(ranking))] }),
             ("choose 4 representatives", represent),

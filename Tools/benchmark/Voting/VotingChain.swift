@@ -21,6 +21,8 @@ struct VotingChain {
     let facts: ChainFacts
     let ballot: BallotCast
     let ranking: RankingCast
+    /// Ticks all 32 options of a poll. Nil on a protocol version without approval votes.
+    let approval: ApprovalCast?
     private let opening: SignedTransaction
     private let seeds: [Program: Database]
 
@@ -45,9 +47,10 @@ struct VotingChain {
         var preview = LedgerChain(cluster.genesis, accounts: cluster.accounts)
         let ranked = ProposalSubmission(
             Self.draft, options: (1...8).map { ProposalOption("\($0)") })
+        let polls = cluster.genesis.revision.hasApprovalVotes ? [Self.approvalPoll] : []
         let unsigned = preview.transaction(
-            [.submitProposal(Self.draft), .community(.propose(ranked, discussion: 0))], from: 0,
-            gas: 1_000_000)
+            [.submitProposal(Self.draft), .community(.propose(ranked, discussion: 0))] + polls,
+            from: 0, gas: 1_000_000)
         preview.append([unsigned])
         opening = cluster.accounts.sign(unsigned.transaction, by: 0, genesisHash: facts.genesisHash)
         let (first, second) = (preview.proposal(ProposalID(1)), preview.proposal(ProposalID(2)))
@@ -56,6 +59,11 @@ struct VotingChain {
             weights: BallotWeights(yes: 10_000), reason: "")
         ranking = RankingCast(
             proposal: second.id, contentHash: second.contentHash, ranking: Ranking(Array(1...9)))
+        approval = polls.first.map { _ in
+            ApprovalCast(
+                proposal: ProposalID(3), contentHash: preview.proposal(ProposalID(3)).contentHash,
+                candidatesHash: nil, approved: Array(0..<UInt8(ApprovalTally.optionsMax)))
+        }
         let choices = holders.addresses.prefix(Self.representatives).map {
             RepresentationAction(
                 group: first.group, representatives: [Representative(account: $0, weight: 10_000)])
@@ -65,6 +73,13 @@ struct VotingChain {
         }
         seeds = try cluster.seeds(
             of: Ledger.genesis(cluster.genesis, seeding: seeded).changes, for: programs)
+    }
+
+    private static var approvalPoll: Action {
+        let options = (1...ApprovalTally.optionsMax).map { PollOption("\($0)") }
+        let poll = Decision.community(.approvalPoll(ApprovalPoll(options: options, winners: 16)))
+        return .submitProposal(
+            ProposalDraft(title: draft.title, body: "", decisions: [poll], deposit: draft.deposit))
     }
 
     /// Mainnet rules require four validators, so this is a development chain with mainnet values.

@@ -2,6 +2,7 @@ import API
 import Chain
 import CommandSupport
 import Terminal
+import Texts
 
 /// What comes next for a proposal, what it still lacks, and what somebody can do about it.
 struct NextText {
@@ -238,7 +239,13 @@ struct NextText {
             .sorted { ($1.element.votes, $0.offset) < ($0.element.votes, $1.offset) }
         let leaders = backed.prefix(Int(election.seats ?? 0)).map { printable($1.account) }
         let members = leaders.isEmpty ? "ACCOUNTS" : leaders.joined(separator: ",")
-        let words = ["gov", "propose", "appoint", printable(name), "--members", members]
+        var words = ["gov", "propose", "appoint", printable(name), "--members", members]
+        if let threshold = election.threshold, threshold <= leaders.count {
+            words += ["--threshold", "\(threshold)"]
+        }
+        if let term = election.term?.value, term > 0 {
+            words += ["--term", DurationText.print(term)]
+        }
         let offer = leaders.isEmpty ? "members" : "its leaders, or a list that you edit,"
         return [
             "this election seated nobody; to appoint \(offer) instead: " + command(words, proposal)

@@ -34,7 +34,7 @@ extension GovernanceCommand {
                 // With options or candidates, one share of Yes would say nothing.
                 let hasYes = proposal.labels.isEmpty && !proposal.value.takesList
                 let winners = proposal.tally.approval.map {
-                    "\($0.winners.count) of \($0.votes.count)"
+                    "\($0.winners.count) of \($0.votes.count) win"
                 }
                 return [
                     "\(proposal.id)", printable(proposal.title),

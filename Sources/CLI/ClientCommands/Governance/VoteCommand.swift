@@ -21,7 +21,7 @@ extension GovernanceCommand {
                   althing gov vote 1 yes --from @validators
                   althing gov vote 2 --rank oak,raven,none --from bob
                   althing gov vote 2 --rank raven,none,rest --from carol
-                  althing gov vote 7 --for bob=60%,carol=40% --from dave
+                  althing gov vote 7 --for bob,carol --from dave
                 """)
 
         @Argument(help: "The proposal's number.")

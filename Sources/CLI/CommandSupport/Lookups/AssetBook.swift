@@ -1,5 +1,6 @@
 import API
 import Chain
+import Codec
 import Cryptography
 import Terminal
 import Texts
@@ -51,7 +52,8 @@ package struct AssetBook {
                 .map { Entry($0.value) }
         }
         self.init(chain, entries + all)
-        isComplete = (1..<AssetBook.suggestionsMax).contains(all.count)
+        guard (1..<AssetBook.suggestionsMax).contains(all.count) else { return }
+        isComplete = try await client.hasNoAssets(besides: Set(all.map(\.id)))
     }
 
     /// With these assets, as far as the chain has them.
@@ -145,13 +147,16 @@ package struct AssetBook {
         if let entry = entries.first(where: { $0.symbol == symbol }) { return entry }
         let tokens = entries.filter { $0.symbol == "\(symbol)-\($0.id)" }
         if isComplete, Set(tokens.map(\.id)).count == 1 { return tokens[0] }
+        let list = "`\(NextCommand.text(["asset", "list"]))` lists the assets"
+        guard tokens.isEmpty else {
+            throw CommandError(
+                "asset.unknown", "\(place): several tokens may be called `\(symbol)`",
+                hint: "write \(symbol)-NUMBER; \(list)", exit: .usage)
+        }
         // The program never suggests a token: the nearest may be an imitation.
         let near = nearest(to: symbol, in: entries.map(\.symbol).filter { !$0.contains("-") })
-        let list = "`\(NextCommand.text(["asset", "list"]))` lists the assets"
         let hint =
-            if !tokens.isEmpty {
-                "several tokens may have this symbol, so write \(symbol)-NUMBER; \(list)"
-            } else if let near, symbol.dropFirst() == near {
+            if let near, symbol.dropFirst() == near {
                 // Other chains write `ualt` for a millionth, and the same number would be too much.
                 "amounts are in \(near), with decimals if needed, such as 0.001\(near)"
             } else {
@@ -178,6 +183,19 @@ extension AssetViewJSON {
 }
 
 extension Client {
+    /// Call this just after reading the list, from which a node could have dropped a token.
+    fileprivate func hasNoAssets(besides listed: Set<AssetID>) async throws -> Bool {
+        guard let check else { return true }
+        guard let record = try? await check.lastProven(.assets(.lastAsset)),
+            let last = try? AssetID(decoding: record),
+            last.value <= listed.count + AssetBook.questionsMax
+        else { return false }
+        for number in 0...last.value where !listed.contains(AssetID(number)) {
+            guard try await asset(String(number)) == nil else { return false }
+        }
+        return true
+    }
+
     /// The asset of a symbol or a number; nil if the chain has none.
     fileprivate func asset(_ name: String) async throws -> AssetViewJSON? {
         do {

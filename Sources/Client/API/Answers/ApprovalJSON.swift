@@ -13,9 +13,9 @@ public struct ApprovalTallyJSON: Codable, Hashable, Sendable {
     /// The options that would win now, ascending.
     public let winners: [UInt8]
     /// The seats, the most winners, or the budget in base units.
-    public let capacity: Number
+    public let capacity: Amount
     /// What the winners take of the capacity.
-    public let used: Number
+    public let used: Amount
 
     init?(_ vote: ProposalVote?) {
         guard let vote, let approval = vote.approval else { return nil }
@@ -28,8 +28,8 @@ public struct ApprovalTallyJSON: Codable, Hashable, Sendable {
         needed = max(Amount(share ?? .max).advanced(by: 1), Amount(UInt64(clamping: minimum)))
         qualified = vote.approvedOptions.map { UInt8($0) }
         winners = vote.winners.map { UInt8($0) }
-        capacity = Number(approval.capacity)
-        used = Number(winners.reduce(0) { $0 + approval.options[Int($1)].cost })
+        capacity = Amount(approval.capacity)
+        used = Amount(winners.reduce(0) { $0 + approval.options[Int($1)].cost })
     }
 }
 

@@ -40,6 +40,8 @@ final class StateRecorder: StateReader, Sendable {
         if let entry { note(entry.key) }
         if KeyLink.isLinked(from: lower, to: upper) { noteLink(from: lower) }
         if let range = CountedRange(from: lower, to: upper) { noteAll(of: range) }
+        // With the last number, a client can ask for every asset that the list lacks.
+        if upper == StateKey.asset(AssetID(.max)).bytes { note(StateKey.assets(.lastAsset).bytes) }
         return entry
     }
 

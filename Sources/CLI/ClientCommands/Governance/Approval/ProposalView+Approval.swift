@@ -19,17 +19,21 @@ extension ProposalView {
             let outcome =
                 count.winners.contains(option)
                 ? (proposal.status == .voting ? "leads" : "won")
-                : count.qualified.contains(option) && tally.passing ? "no room" : ""
+                : count.qualified.contains(option) && tally.passing
+                    ? (proposal.isRound ? "over budget" : "runner-up") : ""
             let bar = Self.bar(votes, of: max(answers, count.needed), line: count.needed)
             return .cells(
                 "approval",
                 [bar, share(votes, of: answers), outcome, name(of: option, in: proposal)]
             )
         }
+        // The track's approval or its Minimum Yes, whichever is higher.
         let line =
-            "an option needs \(rounded(count.needed)) of the \(rounded(answers)) that voted for or "
-            + "against, and the turnout below"
-        return rows + [.field("line", line)] + resultLines(count, of: proposal)
+            count.needed > answers
+            ? "\(rounded(count.needed)) in votes"
+            : "more than \(share(count.needed, of: answers)) of the \(rounded(answers)) that did not abstain"
+        return rows + [.field("line", "each \(proposal.optionNoun) needs " + line)]
+            + resultLines(count, of: proposal)
     }
 
     /// The review of an approval ballot.
@@ -77,9 +81,9 @@ extension ProposalView {
 
     /// `2 of 5 seats are filled`, or what the winning bids take of the budget.
     func summary(_ count: ApprovalTallyJSON, of proposal: ProposalJSON) -> String {
-        let (won, capacity) = (count.winners.count, Amount(count.capacity.value))
+        let (won, capacity) = (count.winners.count, count.capacity)
         if case .decision(.fundingRound(let asset, _, _)) = proposal.actions.first {
-            let (used, left) = (Amount(count.used.value), capacity.lowered(by: count.used.value))
+            let (used, left) = (count.used, capacity.lowered(by: count.used.value))
             return "\(won) of \(count.votes.count) bids for \(book.text(used, of: asset)); "
                 + "\(book.text(left, of: asset)) of the budget is left"
         }

@@ -83,11 +83,10 @@ extension ProposeCommand {
             let book = try await proposer.builder.assets(in: [budget])
             let funds = try book.parse(budget, "the budget")
             let file = try await PaymentList(
-                file: csv, list, only: funds.asset, keepsRepeats: true, proposer.builder)
+                file: csv, list, only: funds.asset, hasBids: true, proposer.builder)
             let round = FundingRound(
                 asset: funds.asset, budget: funds.amount,
                 bids: try bids(in: file, within: funds.amount, over: period))
-            // The names are not ignored here: they become the labels.
             file.summary.dropFirst(options.write.client.quiet ? 1 : 0).forEach(Console.note)
             try await proposer.submit(
                 [.community(.fundingRound(round))],
@@ -106,6 +105,11 @@ extension ProposeCommand {
                 CommandError(
                     "list.invalid", "line \(file.entries[index].row.line): the bid \(problem)",
                     hint: hint, exit: .usage)
+            }
+            guard !file.names.allSatisfy(\.isEmpty) else {
+                throw CommandError(
+                    "list.invalid", "the list has no column with the names of the bids",
+                    hint: "add a column `name`, or choose one with --name-column", exit: .usage)
             }
             if let index = invalidLabel(among: file.names) {
                 throw invalid(

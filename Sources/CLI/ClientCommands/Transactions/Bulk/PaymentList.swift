@@ -27,9 +27,9 @@ struct PaymentList {
 
     /// - Parameters:
     ///   - only: the one asset that the source can pay.
-    ///   - keepsRepeats: whether an account may have several entries.
+    ///   - hasBids: whether the rows have names, and an account may have several.
     init(
-        file: String, _ options: ListOptions, only: AssetID? = nil, keepsRepeats: Bool = false,
+        file: String, _ options: ListOptions, only: AssetID? = nil, hasBids: Bool = false,
         _ builder: TransactionBuilder
     ) async throws {
         let list = try AccountList(file: file, options)
@@ -38,7 +38,7 @@ struct PaymentList {
         let book = try await builder.assets(in: symbols.map { "1" + $0 })
             .adding([only ?? .native], builder.client)
         entries = try list.entries(
-            of: list.rows, keepsRepeats: keepsRepeats, account: builder.address(named:)
+            of: list.rows, keepsRepeats: hasBids, account: builder.address(named:)
         ) { row in
             let symbol = try list.symbol(of: row, native: native)
             let entry =
@@ -49,7 +49,7 @@ struct PaymentList {
             }
             return (entry.id, Asset(symbol: symbol ?? entry.symbol, decimals: entry.decimals))
         }
-        (self.book, self.builder, summary) = (book, builder, list.summary)
+        (self.book, self.builder, summary) = (book, builder, list.summary(usesNames: hasBids))
         aliases = ListAliases(list)
         let addresses = entries.map { builder.chain.text($0.account) }
         let known = await builder.options.client.names(in: addresses, builder.client, builder.chain)
