@@ -59,6 +59,7 @@ export {
   allocationProblem,
   answers,
   answersWait,
+  approvalLabels,
   byAnswer,
   countElection,
   countVote,

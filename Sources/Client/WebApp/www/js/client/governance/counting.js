@@ -8,6 +8,13 @@
 /** @typedef {{started: boolean, yesNeeded: bigint, met: boolean, decisive: boolean}} SecondCall */
 /** @typedef {{election: Election, rules: Rules, totalPower: Integer | null, isReceipt: boolean,
  *   tally: {passing: boolean}}} Counted */
+/** @typedef {Record<string, any>} Fields */
+/**
+ * @typedef {object} Contest
+ * @property {bigint[]} costs what each option takes of the capacity: a bid's amount, otherwise 1
+ * @property {bigint} capacity the seats, the most winners or the budget
+ * @property {number} winnersMin with fewer winners, nobody wins
+ */
 
 const BASIS_POINTS = 10_000;
 
@@ -19,6 +26,10 @@ export const byAnswer = (value) => Object.fromEntries(answers.map((each) => [eac
 /** @type {(dividend: bigint, divisor: bigint) => bigint} */
 const divideUp = (dividend, divisor) => (dividend + divisor - 1n) / divisor;
 
+/** @type {(power: bigint, ratio: Rules['quorum']) => bigint} */
+export const shareOf = (power, { numerator, denominator }) =>
+  divideUp(power * BigInt(numerator), BigInt(denominator));
+
 /**
  * Counts a vote as the ledger does (“Thresholds” and “Second call” in the governance manual).
  * @param {Vote} vote
@@ -27,19 +38,16 @@ const divideUp = (dividend, divisor) => (dividend + divisor - 1n) / divisor;
 export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecondCall = false }) {
   const { yes, no, abstain, veto } = tally;
   const nonAbstaining = yes + no + veto;
-  /** @param {Rules['quorum']} ratio */
-  const share = (ratio) =>
-    divideUp(totalPower * BigInt(ratio.numerator), BigInt(ratio.denominator));
   const isApproved =
     yes * BigInt(rules.approve.denominator) > nonAbstaining * BigInt(rules.approve.numerator);
   const passesOrdinary =
     isApproved &&
-    nonAbstaining + abstain >= share(rules.quorum) &&
-    yes >= share(rules.minYes) &&
+    nonAbstaining + abstain >= shareOf(totalPower, rules.quorum) &&
+    yes >= shareOf(totalPower, rules.minYes) &&
     3n * veto <= nonAbstaining;
   if (!allowsSecondCall) return { passing: passesOrdinary };
 
-  const yesNeeded = divideUp(share(rules.quorum), 3n);
+  const yesNeeded = divideUp(shareOf(totalPower, rules.quorum), 3n);
   const met = isApproved && yes >= yesNeeded && 5n * yes >= 4n * nonAbstaining;
   const decisive = isSecondCall && met && !passesOrdinary;
   return {
@@ -49,7 +57,74 @@ export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecond
 }
 
 /**
- * Counts an election as the ledger does (“Counting” in the committees manual).
+ * The labels of a poll's options or a funding round's bids; undefined for other proposals.
+ * @type {(proposal: Fields) => string[] | undefined}
+ */
+export function approvalLabels({ actions: [action] }) {
+  if (action?.type !== 'approvalPoll' && action?.type !== 'fundingRound') return undefined;
+  return [...(action.options ?? action.bids)].map(({ label }) => label);
+}
+
+/**
+ * What the options of an approval poll, a funding round or an election compete for.
+ * @type {(action: Fields, candidateCount: number) => Contest}
+ */
+export function contestOf(action, candidateCount) {
+  const { options, winners, bids, budget, seats, threshold = 1 } = action;
+  return {
+    costs: bids
+      ? [...bids].map(({ amount }) => BigInt(amount))
+      : Array(options?.length ?? candidateCount).fill(1n),
+    capacity: BigInt(budget ?? winners ?? seats),
+    winnersMin: threshold,
+  };
+}
+
+/**
+ * Counts an approval vote as the ledger does: each option must pass as if it were its own Yes/No
+ * vote. `qualified` and `winners` are ascending indexes, and `leaders` are in order of approval.
+ * @param {Vote} vote in whose tally a ballot with any tick is a Yes
+ * @param {Contest} contest
+ * @param {bigint[]} votes the power that approves each option
+ */
+export function countApproval({ tally, totalPower, rules }, contest, votes) {
+  const { costs, capacity, winnersMin } = contest;
+  const all = [...votes.keys()];
+  const qualified = all.filter((index) => {
+    // A ballot that approves only other options is a No on this one.
+    const alone = { ...tally, yes: votes[index], no: tally.no + tally.yes - votes[index] };
+    return countVote({ tally: alone, totalPower, rules }).passing;
+  });
+  let used = 0n;
+  // The sort is stable, so a tie goes to the option that is listed first.
+  const leaders = qualified
+    .toSorted((one, other) => Number(votes[other] - votes[one]))
+    .filter((index) => {
+      const fits = used + costs[index] <= capacity;
+      if (fits) used += costs[index];
+      return fits;
+    });
+  const isPassing = leaders.length >= winnersMin;
+  const last = leaders.at(-1) ?? -1;
+  const equal = all.filter((index) => votes[index] === votes[last]);
+  const { numerator, denominator } = rules.approve;
+  const majority =
+    ((tally.yes + tally.no + tally.veto) * BigInt(numerator)) / BigInt(denominator) + 1n;
+  const minYes = shareOf(totalPower, rules.minYes);
+  return {
+    votes,
+    needed: majority > minYes ? majority : minYes,
+    qualified,
+    leaders,
+    winners: isPassing ? all.filter((index) => leaders.includes(index)) : [],
+    tied: equal.at(-1) === last ? [] : equal,
+    capacity,
+    used: isPassing ? used : 0n,
+  };
+}
+
+/**
+ * Counts a cumulative election, which opened before protocol version 7, as the ledger does.
  * @param {object} proposal
  * @returns {Record<'leaders' | 'winners' | 'tied', string[]> &
  *   {minimum: bigint, mandate: bigint | null}} without winners, `mandate` is the best achievable
@@ -82,10 +157,7 @@ export function countElection(proposal) {
   const lineups = leaders
     .map((_, index) => leaders.slice(0, index + 1))
     .slice(Math.max(threshold, assured) - 1);
-  const needed = divideUp(
-    BigInt(totalPower ?? 0) * BigInt(minYes.numerator),
-    BigInt(minYes.denominator),
-  );
+  const needed = shareOf(BigInt(totalPower ?? 0), minYes);
   const winners = lineups.findLast((lineup) => total(lineup.slice(-threshold)) >= needed);
   const last = (winners ?? leaders).at(-1);
   const equal = ranked.filter(({ votes }) => votes === last?.votes);

@@ -120,6 +120,8 @@ async function ratificationOf(vote, { isRegular, ratification: proposal }, state
 export async function proposalOversight(stored, state) {
   const role = await state.get(keys.role(stored.id));
   switch (role?.type) {
+    case 'appointment':
+      return { isApprovalElection: Boolean(stored.isElection) };
     case 'election':
       return {
         ratification: stored.vote

@@ -4,7 +4,15 @@ import { electedAddress } from '../address.js';
 import { Reader, fromHex } from '../bytes.js';
 import { lazily } from '../connection.js';
 import { ProposalContent, keys } from '../Generated/state.js';
-import { byAnswer, countVote, hasPart, petitionThreshold } from '../governance/counting.js';
+import {
+  approvalLabels,
+  byAnswer,
+  contestOf,
+  countApproval,
+  countVote,
+  hasPart,
+  petitionThreshold,
+} from '../governance/counting.js';
 import { countRanked, slatesIn } from '../governance/ranking.js';
 import * as encoding from '../transactions/actions.js';
 import { checkProfile } from './answers.js';
@@ -27,6 +35,7 @@ import {
 import { hasSlateChanged } from './account.js';
 
 /** @import {Fields, PageQuery, Read, State} from './result.js' */
+/** @typedef {ReturnType<typeof countApproval>} Count */
 
 // MARK: Records
 
@@ -40,8 +49,9 @@ export async function provenProposal(id, state) {
   const stored = await state.get(keys.proposal(id));
   same(`proposal ${id} exists:`, true, Boolean(stored));
   const { phase, vote } = stored;
-  // A ranked vote is no election, and never counts a Veto as No.
-  const isKnown = !vote || (vote.flags < 128 && !(vote.flags & 16 && vote.flags & (32 | 64)));
+  // A vote has at most one special count, and a ranked vote never counts a Veto as No.
+  const counts = [vote?.ranked, vote?.election, vote?.approval].filter(Boolean);
+  const isKnown = counts.length <= 1 && !(vote?.ranked && vote.flags & 64);
   refuseUnless(isKnown, 'This vote uses unsupported rules.');
   return {
     ...stored,
@@ -122,11 +132,48 @@ async function contentOf(response, { id, status, vote, outcome, contentHash }, s
   return content;
 }
 
-/** @param {Fields} stored */
-function tallyOf({ status, vote, outcome }) {
+/**
+ * A receipt proves the totals and the winners, but neither the rules nor each option's votes. Those
+ * come from the node's archive, and must lead to the same result, as in `ArchivedProposal.matches`.
+ * @type {(response: Fields, stored: Fields, action: Fields, state: State) => Promise<Count>}
+ */
+async function archivedCount({ tally, rules }, stored, action, state) {
+  const { id, status, outcome, isElection, winners = [] } = stored;
+  const contest = contestOf(action, isElection ? (await candidatesOf(id, state)).length : 0);
+  const said = [...(tally?.approval?.votes ?? [])];
+  same(`the number of options in proposal ${id} is`, said.length, contest.costs.length);
+  const isPossible = said.every((each) => /^\d+$/.test(each) && BigInt(each) <= outcome.tally.yes);
+  refuseUnless(isPossible, 'An archived option has more votes than the proof allows.');
+  const count = countApproval({ ...outcome, rules }, contest, said.map(BigInt));
+  // A cancelled vote may have run on since it last closed.
+  if (status !== 'cancelled')
+    same(`the winning indexes of proposal ${id} are`, `[${count.winners}]`, `[${winners}]`);
+  return count;
+}
+
+/**
+ * Undefined unless an approval vote has opened, and for a receipt without an archive.
+ * @type {(response: Fields, stored: Fields, content: Fields, role: Fields, state: State) =>
+ *   Promise<Count | undefined>}
+ */
+async function approvalOf(response, stored, content, role, state) {
+  const { vote, outcome } = stored;
+  const [action] = content.actions;
+  if (outcome && action && (role.isApprovalElection || approvalLabels(content)))
+    return archivedCount(response, stored, action, state);
+  if (!vote?.approval) return undefined;
+  const votes = [...vote.approval.options].map((each) => each.votes);
+  return countApproval(vote, contestOf(action, votes.length), votes);
+}
+
+/** @type {(stored: Fields, count?: Count) => Fields} */
+function tallyOf({ status, vote, outcome }, count) {
+  const { leaders, tied, ...approval } = count ?? {};
   const totals = {
     ...byAnswer((/** @type {string} */ each) => (vote ?? outcome)?.tally[each] ?? 0n),
-    ...unverified('cast quorum approve minYes vetoed tie'),
+    ...unverified('cast quorum approve minYes vetoed'),
+    approval: count && approval,
+    tie: count ? undefined : UNVERIFIED,
   };
   if (outcome) {
     // Without the rules, only an execution proves a pass.
@@ -155,6 +202,7 @@ async function unprunedFields(
 ) {
   const reopened = petitions?.reopenedFrom != null;
   const isOpen = status === 'queued' && !failure;
+  const trials = options ?? actions[0]?.bids;
   /** @type {(kind: 'reopen' | 'cancel', open: boolean) => Fields} */
   const petition = (kind, open) => ({
     power: petitions?.[kind] ?? 0n,
@@ -176,10 +224,8 @@ async function unprunedFields(
     },
     dryRun: dryRunOf(await state.get(keys.dryRun(id))),
     optionDryRuns:
-      options &&
-      (await readAll(options, (_, index) =>
-        state.get(keys.optionDryRun(id, index)).then(dryRunOf),
-      )),
+      trials &&
+      (await readAll(trials, (_, index) => state.get(keys.optionDryRun(id, index)).then(dryRunOf))),
     slates: options && (await readAll(slatesIn(actions), slate)),
     ...unverified('history result'),
   };
@@ -219,22 +265,36 @@ async function restructures(id, state) {
   return terms ? terms.isRestructuring : undefined;
 }
 
+/** @type {(candidates: Fields[], count?: Count) => Fields} */
+function standings(candidates, count) {
+  const accounts = (indexes = /** @type {number[]} */ ([])) =>
+    indexes.map((index) => candidates[index].account);
+  return {
+    leaders: accounts(count?.leaders),
+    winners: accounts(count?.winners.length ? count.leaders : []),
+    tied: accounts(count?.tied),
+    minimumVotes: count?.needed,
+    mandate: undefined,
+  };
+}
+
 /**
  * A receipt proves who stood and who was seated, but not their votes. Clients compute the winners
- * with `countElection`.
- * @type {(stored: Fields, plan: Fields, state: State, hasProfiles: boolean) => Promise<Fields>}
+ * of a cumulative election with `countElection`.
+ * @param {Fields} stored
+ * @param {Fields} plan
+ * @param {State} state
+ * @param {{role: Fields, count?: Count, hasProfiles: boolean}} known
  */
-async function electionOf(
-  { id, vote, outcome },
-  { name, seats, threshold, term },
-  state,
-  hasProfiles,
-) {
+async function electionOf({ id, vote, outcome }, plan, state, { role, count, hasProfiles }) {
+  const { name, seats, threshold, term } = plan;
+  const mayBeCumulative = outcome ? !role.isApprovalElection : vote?.election;
+  const votes = (count ?? vote?.election)?.votes;
   const candidates = await readAll(await candidatesOf(id, state), async (each, index) => ({
     account: each.account,
     deposit: each.deposit,
     seated: each.wasSeated,
-    votes: outcome ? UNVERIFIED : (vote?.election.votes[index] ?? 0n),
+    votes: outcome && mayBeCumulative ? UNVERIFIED : (votes?.[index] ?? 0n),
     profile: hasProfiles ? await checkProfile(each.account)(null, state) : undefined,
   }));
   return {
@@ -246,7 +306,11 @@ async function electionOf(
     committee: name && (await electedAddress(name, state.chain.prefix)),
     candidatesHash: await encoding.candidatesHash(candidates),
     restructures: await restructures(id, state),
-    ...unverified('leaders winners tied mandate minimumDeposit minimumVotes'),
+    ratification: role.ratification,
+    minimumDeposit: UNVERIFIED,
+    ...(mayBeCumulative
+      ? unverified('leaders winners tied mandate minimumVotes')
+      : standings(candidates, count)),
   };
 }
 
@@ -274,6 +338,7 @@ async function derive(response, state, bodies) {
   const { id, status, phase, vote, outcome, comments, revisions } = stored;
   const content = await contentOf(response, stored, state, response.body ?? bodies?.get(id));
   const role = await oversightOf(stored, content.actions, state);
+  const count = await approvalOf(response, stored, content, role, state);
   const { sum, required } = stored.deposit;
   const missing = required > sum ? required - sum : 0n;
   /** @type {(name: string, time: number) => Promise<Fields>} */
@@ -298,8 +363,9 @@ async function derive(response, state, bodies) {
       ...unverified('own depositors'),
     },
     totalPower: (vote ?? outcome)?.totalPower || null,
-    tally: tallyOf(stored),
+    tally: tallyOf(stored, count),
     winner: stored.winner ?? undefined,
+    winners: stored.winners,
     comments: comments?.count ? comments : undefined,
     revisions: revisions?.count ? revisions : undefined,
     discussion:
@@ -310,10 +376,11 @@ async function derive(response, state, bodies) {
           }
         : undefined,
     election: stored.isElection
-      ? {
-          ...(await electionOf(stored, content.actions[0] ?? {}, state, !bodies)),
-          ratification: role.ratification,
-        }
+      ? await electionOf(stored, content.actions[0] ?? {}, state, {
+          role,
+          count,
+          hasProfiles: !bodies,
+        })
       : undefined,
     ratifies: role.ratifies,
     suspension: role.suspension,
@@ -361,14 +428,16 @@ export const ofStatus = (query, read) => async (response, state, header) => {
 export async function ballotOf(id, account, state) {
   const stored = await state.get(keys.ballot(id, account));
   if (!stored) return null;
-  const { ranking, allocation, ...ballot } = stored;
+  const { ranking, allocation: shared, approved, ...ballot } = stored;
+  // Each of these fields is stored after the empty forms of the earlier ones.
+  const allocation = approved ? undefined : shared;
   const candidates = allocation && (await candidatesOf(id, state));
   return {
     ...ballot,
     voter: state.address(digits(account)),
     power: ballot.own + ballot.received,
-    // An allocation follows an empty ranking.
-    ranks: allocation ? undefined : ranking?.ranks,
+    ranks: shared ? undefined : ranking?.ranks,
+    approved,
     allocation:
       allocation &&
       [...allocation.shares].map(({ candidate, weight }) => ({

@@ -221,7 +221,7 @@ export async function completeness(range, { limit, cursor }, ids, state) {
 // MARK: Display fields, as a node computes them
 
 /** The API shows these as decimal strings. */
-const AMOUNTS = ['amount', 'deposit', 'depositMax', 'paidBefore', 'selfBond'];
+const AMOUNTS = ['amount', 'budget', 'deposit', 'depositMax', 'paidBefore', 'selfBond'];
 const DURATION_UNITS = { d: 86_400_000n, h: 3_600_000n, m: 60_000n, s: 1_000n, ms: 1n };
 /** The end of year 9999. */
 const TIME_MAX_MS = 253_402_300_799_999;

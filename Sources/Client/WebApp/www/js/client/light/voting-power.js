@@ -285,8 +285,8 @@ async function weightOn(account, proposal, ballot) {
     snapshot: vote ? Number(height) : null,
     lent: await readAll(lent, async ({ account: representative, ...part }) => {
       const cast = ballot ? null : await ballotOf(id, representative, state);
-      const { weights: votes = null, ranks, allocation } = cast ?? {};
-      return { representative, ...part, votes, ranks, allocation };
+      const { weights: votes = null, ranks, allocation, approved } = cast ?? {};
+      return { representative, ...part, votes, ranks, allocation, approved };
     }),
     ownExcluded: own - ownCarried || undefined,
     receivedExcluded: received - takenBack - receivedCarried || undefined,
