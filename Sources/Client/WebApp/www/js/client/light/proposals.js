@@ -169,16 +169,18 @@ async function approvalOf(response, stored, content, role, state) {
 /** @type {(stored: Fields, count?: Count) => Fields} */
 function tallyOf({ status, vote, outcome }, count) {
   const { leaders, tied, ...approval } = count ?? {};
+  const unlessApproval = count ? undefined : UNVERIFIED;
   const totals = {
     ...byAnswer((/** @type {string} */ each) => (vote ?? outcome)?.tally[each] ?? 0n),
     ...unverified('cast quorum approve minYes vetoed'),
     approval: count && approval,
-    tie: count ? undefined : UNVERIFIED,
+    tie: unlessApproval,
   };
   if (outcome) {
     // Without the rules, only an execution proves a pass.
     const passing = status === 'executed' || UNVERIFIED;
-    return { ...totals, passing, ...unverified('ballots secondCall ranked') };
+    const rest = { ballots: UNVERIFIED, secondCall: unlessApproval, ranked: unlessApproval };
+    return { ...totals, passing, ...rest };
   }
   const { matrix, leader } = vote?.ranked ?? {};
   return {
