@@ -76,7 +76,9 @@ function partition(schemas, owner, proven) {
       verified.push(member(name, block(parts.verified), isRequired));
       unverified.push(member(name, block(parts.unverified), isRequired));
     } else {
-      (rule ? verified : unverified).push(member(name, type, isRequired, field.description));
+      const declared = member(name, type, isRequired, field.description);
+      if (rule) verified.push(declared);
+      if (rule !== true) unverified.push(declared);
     }
   }
   return { verified, unverified };

@@ -77,6 +77,7 @@ test('an election lists its verified candidates, and a ballot must name them', a
   for (const choice of [[], [recipient], [v3.address, v3.address], { [v3.address]: 60 }, null])
     await fails('input.invalid', () => v3.elect(id, choice));
   await fails('gov.not_voting', () => v3.elect(id, [v3.address]));
+  await fails('gov.not_voting', () => v3.approve(id, [v3.address]));
   assert.equal((await client.election(id)).restructures, false);
   await fails('input.invalid', () => client.election(1));
 });

@@ -81,6 +81,18 @@ for (const { id, wait, totals, payees, unverified } of await client.waitingMotio
   );
 }
 await wallet.elect(1, (await client.election(1)).count?.winners ?? { [text]: 10_000 });
+await wallet.approve(1, [0, text], { reason: text });
+expect<[string | undefined, number[] | undefined]>([
+  proposal.tally.approval?.used,
+  proposal.winners,
+]);
+expect<string[] | undefined>(proposal.unverified.tally.approval?.votes);
+const bids = [{ label: text, recipient: text, amount, over: 0 }];
+await wallet.propose({ title, actions: [{ type: 'fundingRound', budget: amount, bids }] });
+await wallet.propose({
+  title,
+  actions: [{ type: 'approvalPoll', options: [{ label: text }], winners: 1 }],
+});
 
 // @ts-expect-error: an unverified field
 motion.duplicates;
@@ -102,6 +114,8 @@ connect(text, {});
 proposal.titel;
 // @ts-expect-error: unknown vote option
 wallet.vote(1, 'maybe');
+// @ts-expect-error: ticks have no weights
+wallet.approve(1, { [text]: 10_000 });
 // @ts-expect-error: no amount
 wallet.submit([{ type: 'transfer', to: text }]);
 // @ts-expect-error: unknown event type

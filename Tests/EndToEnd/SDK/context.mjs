@@ -5,7 +5,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { json } from 'node:stream/consumers';
 import { after, before, it } from 'node:test';
 import { AlthingError, connect } from 'althing-sdk';
-import { devChain, isLong, mainChain, serve, stopAll, until } from './fixtures.mjs';
+import { devChain, isLong, mainChain, mockNode, serve, stopAll, until } from './fixtures.mjs';
 
 const page = `${process.env.REPOSITORY}/Sources/Manual/Developers/JavaScriptSDK.md`;
 const manual = await readFile(page, 'utf8');
@@ -44,6 +44,45 @@ export async function fails(code, call, label = call) {
   assert.ok(error instanceof AlthingError, `${label}: ${error}`);
   assert.equal(error.code, code, `${label}: ${error.code}: ${error.message}`);
   return error;
+}
+
+/** A development chain's clients and wallets. `reader` connects through the proxy `mock`. */
+export async function community(chain) {
+  const [client, mock] = [await open(chain), await mockNode(chain)];
+  const [alice, bob, carol, validator] = await Promise.all(
+    ['alice', 'bob', 'carol', 'validator1'].map(async (name) =>
+      client.wallet(await chain.cli(`keys export ${name}`)),
+    ),
+  );
+  async function skipTo(minutes, id, status) {
+    if (minutes) await chain.skip(minutes);
+    await until(async () => (await client.proposal(id)).status === status);
+  }
+  /** Each edit of a response must contradict its proof. */
+  async function refuses(path, read, ...edits) {
+    await read();
+    for (const edit of edits) {
+      mock.edits[path] = edit;
+      await fails('proof.invalid', read, edit);
+    }
+    delete mock.edits[path];
+  }
+  /** Proposes an election, in which the candidates stand in this order during 30 minutes. */
+  async function nominate(seats, threshold, candidates) {
+    const plan = { type: 'electCommittee', name: 'board', seats, threshold, term: 0 };
+    const id = await alice.propose({ title: 'Board', actions: [plan], discuss: 1_800_000 });
+    const candidacy = { type: 'stand', proposal: id, deposit: client.parse('100') };
+    for (const each of candidates) await each.submit([candidacy]);
+    return id;
+  }
+  /** Stakes a fraction of what is bonded, and returns the amount. */
+  async function stake(wallet, divisor) {
+    const amount = BigInt((await client.get('/v1/staking')).bonded) / divisor;
+    await wallet.submit([{ type: 'delegate', validator: validator.address, amount }]);
+    return amount;
+  }
+  const helpers = { skipTo, refuses, nominate, stake };
+  return { client, mock, reader: await open(mock), alice, bob, carol, validator, ...helpers };
 }
 
 export let main, dev, site, client, v1, v2, v3, v4, browserReport;

@@ -73,16 +73,32 @@ async function started(chain) {
   return { ...chain, genesisHash: (await chain.get('status')).genesisHash };
 }
 
-/** One validator. It runs protocol version 3, because the SDK must serve older chains too. */
-export async function devChain(home = 'dev', parameters = {}) {
+/** Advances the nodes' clocks in one step, and returns their offset. */
+async function shiftClocks(path, minutes) {
+  const conditions = JSON.parse(await readFile(path, 'utf8'));
+  conditions.clockOffsetMilliseconds += minutes * 60_000;
+  await writeFile(`${path}.new`, JSON.stringify(conditions));
+  await rename(`${path}.new`, path);
+  return conditions.clockOffsetMilliseconds;
+}
+
+/** One validator of an earlier protocol version, because the SDK must serve older chains too. */
+export async function devChain(home = 'dev', parameters = {}, protocolVersion = '3') {
   const chain = newChain(home);
   const genesis = JSON.parse(await readFile(`${REPOSITORY}/Genesis/devnet.json`, 'utf8'));
   Object.assign(genesis.parameters, parameters);
-  await writeFile('devnet.json', JSON.stringify({ ...genesis, protocolVersion: '3' }));
+  await writeFile('devnet.json', JSON.stringify({ ...genesis, protocolVersion }));
   await copyFile(`${REPOSITORY}/Genesis/devnet-keys.json`, 'devnet-keys.json');
   await chain.cli(`init --home ${home} --genesis devnet.json
     --api-address ${chain.api} --peer-address ${newAddress()}`);
-  return started({ ...chain, node: await startNode(home) });
+  const path = `${HOME}/${home}-conditions.json`;
+  await writeFile(path, JSON.stringify({ clockOffsetMilliseconds: 0, since: 0, places: [] }));
+  async function skip(minutes) {
+    const target = Date.now() + (await shiftClocks(path, minutes));
+    await until(async () => (await chain.get('status')).timeMs >= target);
+  }
+  const node = await startNode(home, '--set', `development.conditions=${path}`);
+  return started({ ...chain, node, skip });
 }
 
 /** Devnets take their peer ports downwards from here. Their API ports are 100 higher. */
@@ -96,13 +112,9 @@ export async function devnet(validators, parameters) {
   cleanups.push(() => chain.cli('devnet down'));
   const settings = parameters.replace(/\S+/g, '--set=$&');
   await chain.cli(`devnet up --validators ${validators} --ports ${first} ${settings}`);
-  /** Advances the clocks in one step. `devnet warp` would produce many epochs. */
+  /** `devnet warp` alone would produce many epochs. */
   async function skip(minutes) {
-    const path = `${root}/.althing/devnet/conditions.json`;
-    const conditions = JSON.parse(await readFile(path, 'utf8'));
-    conditions.clockOffsetMilliseconds += minutes * 60_000;
-    await writeFile(`${path}.new`, JSON.stringify(conditions));
-    await rename(`${path}.new`, path);
+    await shiftClocks(`${root}/.althing/devnet/conditions.json`, minutes);
     await chain.cli('devnet warp 1s');
   }
   return started({ ...chain, skip });

@@ -9,5 +9,7 @@ import './payments.test.mjs';
 import './source.test.mjs';
 import './genesis.test.mjs';
 import './power.test.mjs';
+import './approval.test.mjs';
+import './cumulative.test.mjs';
 import './oversight.test.mjs';
 import './restart.test.mjs';

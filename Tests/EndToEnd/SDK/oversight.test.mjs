@@ -1,36 +1,22 @@
-// Waiting motions, objections, suspensions and ratifications, on a chain with a delay.
+// Waiting motions, objections and suspensions, on a chain with a delay.
 
 import assert from 'node:assert/strict';
-import { dev, fails, open, runExample, set, test } from './context.mjs';
+import { community, dev, fails, open, runExample, set, test } from './context.mjs';
 import { devnet, mockNode, until } from './fixtures.mjs';
 
 const HOUR = 3_600_000;
 /** Over a day, so that two suspensions that objectors join can be open at once. */
 const VOTE_MINUTES = 30 * 60;
 let chain, client, mock, reader, committee, recipient, alice, bob, carol, validator;
+let skipTo, refuses;
 
 const payment = (amount) => ({ type: 'transfer', to: recipient, amount });
 const statusOf = async (id) => (await client.proposal(id)).status;
-
-async function skipTo(minutes, id, status) {
-  await chain.skip(minutes);
-  await until(async () => (await statusOf(id)) === status);
-}
 
 /** Alice opens a motion, and Bob's approval starts its wait. */
 async function approvedMotion(title, amount) {
   const id = await alice.openMotion({ committee, title, actions: [payment(amount)] });
   return { id, ...(await bob.approveMotion(id)) };
-}
-
-/** Each edit of a response must contradict its proof. */
-async function refuses(path, read, ...edits) {
-  await read();
-  for (const edit of edits) {
-    mock.edits[path] = edit;
-    await fails('proof.invalid', read, edit);
-  }
-  delete mock.edits[path];
 }
 
 const [BY_STATUS, ELECTED, ...VERSION_RECORDS] = ['05000a', '050081', '000004', '050047'];
@@ -53,27 +39,17 @@ async function listsOnly(status, id) {
   await refuses('gov/proposals', read, ...edits);
 }
 
-test('a small share of the power demands a ratification of an election', async () => {
+test('the lists of open votes and queued proposals are complete', async () => {
   chain = await devnet(
     1,
     `gov.committeeDelay=1h gov.peoplePeriod=30m gov.spendSmallPeriod=30h staking.unbonding=7d
     gov.peopleDelay=1m gov.spendSmallDelay=1m gov.executionWindow=2h consensus.blockInterval=20ms`,
   );
-  [client, mock] = [await open(chain), await mockNode(chain)];
-  reader = await open(mock);
-  [alice, bob, carol, validator] = await Promise.all(
-    ['alice', 'bob', 'carol', 'validator1'].map(async (name) =>
-      client.wallet(await chain.cli(`keys export ${name}`)),
-    ),
-  );
+  const people = await community(chain);
+  ({ client, mock, reader, alice, bob, carol, validator, skipTo, refuses } = people);
   recipient = (await client.wallet('b'.repeat(64))).address;
-  const amount = BigInt((await client.get('/v1/staking')).bonded) / 25n;
-  await carol.submit([{ type: 'delegate', validator: validator.address, amount }]);
-  const plan = { type: 'electCommittee', name: 'board', seats: 2, threshold: 2, term: 0 };
-  const id = await alice.propose({ title: 'Board', actions: [plan], discuss: HOUR / 2 });
-  const candidacy = { type: 'stand', proposal: id, deposit: client.parse('100') };
-  await Promise.all([alice, bob].map((each) => each.submit([candidacy])));
-  assert.equal((await client.election(id)).ratification, null);
+  await people.stake(carol, 25n);
+  const id = await people.nominate(2, 2, [alice, bob]);
   await skipTo(30, id, 'voting');
   await listsOnly('voting', id);
   assert.equal((await client.proposal(id)).vetoCountsAsNo, true);
@@ -83,28 +59,7 @@ test('a small share of the power demands a ratification of an election', async (
   await listsOnly('queued', id);
   await fails('input.invalid', () => client.proposals('draft'));
 
-  const election = await client.election(id);
-  const reported = await client.get('/v1/gov/proposals/{id}', { id });
-  ({ committee } = election);
-  assert.equal(`${election.count.minimum}`, reported.election.minimumVotes);
-  assert.deepEqual(election.ratification, { ...reported.election.ratification, required: false });
-  assert.ok(BigInt(election.ratification.needed) < amount);
-  assert.ok(amount < BigInt(reported.petitions.reopen.needed));
-  await refuses(
-    `gov/proposals/${id}`,
-    () => reader.election(id),
-    ({ election }) => delete election.ratification,
-    ({ election }) => set({ required: true })(election.ratification),
-    ({ election }) => set({ needed: '1' })(election.ratification),
-  );
-
-  await carol.submit([{ type: 'signPetition', proposal: id, kind: 'reopen' }]);
-  await chain.skip(60);
-  await until(async () => (await client.election(id)).ratification.proposal === id + 1);
-  const { ratifies, vetoCountsAsNo } = await client.proposal(id + 1);
-  assert.deepEqual([await statusOf(id), ratifies, vetoCountsAsNo], ['queued', id, true]);
-  await validator.vote(id + 1, 'yes');
-  await skipTo(40, id + 1, 'queued');
+  ({ committee } = await client.election(id));
   await skipTo(1, id, 'executed');
   await alice.transfer(committee, client.parse('10'));
 });

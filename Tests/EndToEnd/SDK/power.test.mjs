@@ -7,7 +7,7 @@ import { devnet, until } from './fixtures.mjs';
 const library = await import(
   `${process.env.REPOSITORY}/Sources/Client/WebApp/www/js/client/index.js`
 );
-const { Lie, Refusal, addressBytes, resultOf, toHex, votingPower } = library;
+const { Lie, Refusal, addressBytes, checkVotes, resultOf, toHex, votingPower } = library;
 
 const LINKS = '000005';
 const digits = (address) => toHex(addressBytes(address));
@@ -40,6 +40,7 @@ async function reader({ url, get }) {
       route(`gov/proposals/${id}/votes/${address}${query}`, (response, state) =>
         votingPower.weight(id, address, response, state),
       ),
+    votes: (id) => route(`gov/proposals/${id}/votes`, checkVotes(id)),
     list: (address) =>
       route(`gov/proposals?voter=${address}`, (...input) =>
         votingPower.proposals(address, ...input),
@@ -92,13 +93,15 @@ test('derived voting power equals the node’s', async () => {
   await together('stake undelegate validator1 20alt --from dave');
   await together('gov propose text Bylaws --from erin');
   await together('gov propose choice Logo --option raven --option oak --from erin');
-  await until(async () => (await chain.get('gov/proposals/2')).status === 'voting');
+  await together('gov propose poll Motto --option a --option b --option c --winners 2 --from erin');
+  await until(async () => (await chain.get('gov/proposals/3')).status === 'voting');
   const member = await agreed(alice);
   assert.equal(member.lent.filter(({ power }) => power !== '0').length, 2);
   assert.ok((await agreed(bob)).receivedExcluded);
 
   await together('gov vote 1 no --from carol', 'gov vote 1 yes --from dave');
   await together('gov vote 2 --rank oak,raven,none --from carol');
+  await together('gov vote 3 --for a,c --from carol');
   assert.ok((await agreed(alice)).lent[1].votes);
   assert.notEqual((await agreed(bob)).takenBack, '0');
   assert.ok((await agreed(carol)).ballot);
@@ -129,6 +132,23 @@ test('a changed figure, or another account’s weight, is a lie', async () => {
   for (const [name, all] of Object.entries(edits)) {
     const { derive } = await chain.read[name](alice);
     for (const edit of all) await assert.rejects(derive({ edit }), Lie, `${name}: ${edit}`);
+  }
+});
+
+test('changed ticks are a lie', async () => {
+  for (const [{ derive }, ballotIn] of [
+    [await chain.read.votes(3), ({ items }) => items[0]],
+    [await chain.read.weight(carol, 3), ({ ballot }) => ballot],
+    [await chain.read.weight(alice, 3), ({ lent }) => lent[1]],
+    [await chain.read.list(alice), ({ items }) => items[0].mine.lent[1]],
+  ]) {
+    assert.deepEqual(ballotIn(await derive()).approved, [0, 2]);
+    const ticks = [[0], [0, 1], [0, 1, 2], undefined].map((approved) => ({ approved }));
+    const others = [{ ranks: [1, 2, 3, 4] }, { allocation: [{ candidate: bob, weight: 10_000 }] }];
+    for (const fields of [...ticks, ...others]) {
+      const edit = (response) => Object.assign(ballotIn(response), fields);
+      await assert.rejects(derive({ edit }), Lie, `${ballotIn}: ${JSON.stringify(fields)}`);
+    }
   }
 });
 

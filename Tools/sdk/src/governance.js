@@ -2,6 +2,7 @@
 
 import {
   allocationProblem,
+  approvalLabels,
   compacted,
   isRanked,
   rankingProblem,
@@ -41,8 +42,49 @@ export function rankedBallot(proposal, ranks) {
   return { type: 'castRanking', ranks: compacted(ranks) };
 }
 
+/** @type {(verifier: Verifier, proposal: any, ticks: readonly SDK.Tick[]) => object} */
+export function approvalBallot(verifier, proposal, ticks) {
+  const { id, election, tally, status } = proposal;
+  ensure(
+    !election || status !== 'voting' || tally.approval,
+    `Election ${id} opened before protocol version 7, so it takes cumulative ballots. Use elect.`,
+  );
+  // A profile name never selects a candidate, because any rival can copy it.
+  const names = election
+    ? [...election.candidates].map(({ account }) => account)
+    : approvalLabels(proposal);
+  ensure(names, `Proposal ${id} is not an election, a funding round or an approval poll.`);
+  ensure(
+    Array.isArray(ticks) && ticks.length > 0,
+    'Pass an array with at least one option. To reject them all, use vote.',
+  );
+  const approved = Array.from(ticks, (tick, position) => {
+    const isIndex = typeof tick === 'number';
+    const index = isIndex ? tick : names.indexOf(election ? verifier.address(tick) : tick);
+    ensure(
+      Object.hasOwn(names, index),
+      `ticks[${position}] is none of the ${names.length} options of proposal ${id}. ` +
+        `Pass an index from 0, or ${election ? 'a candidate’s address' : 'an exact label'}.`,
+    );
+    return index;
+  });
+  ensure(new Set(approved).size === approved.length, 'Choose each option only once.');
+  approved.sort((one, other) => one - other);
+  return { type: 'castApproval', candidatesHash: election?.candidatesHash ?? null, approved };
+}
+
 /** @type {(verifier: Verifier, proposal: any, choice: SDK.Allocation) => object} */
 export function electionBallot(verifier, proposal, choice) {
+  if (proposal.election && proposal.tally.approval) {
+    if (Array.isArray(choice)) return approvalBallot(verifier, proposal, choice);
+    // A tick carries the whole power, which a weight of 0 cannot have meant.
+    const weights = Object.values(choice ?? {});
+    ensure(
+      weights.every((weight) => weight > 0),
+      'Weights must be positive. Omit the candidates that you do not accept.',
+    );
+    return approvalBallot(verifier, proposal, Object.keys(choice ?? {}));
+  }
   const shares = Array.isArray(choice)
     ? sharesFrom(choice.map((each) => [verifier.address(each), 1]))
     : Object.entries(choice ?? {}).map(([each, weight]) => ({

@@ -90,6 +90,16 @@ export const readWeight = (verifier, id, voter) =>
     votingPower.weight(id, voter, response, state),
   );
 
+/** @type {(proposal: any) => SDK.Election['count']} */
+function electionCount(proposal) {
+  const { minimumVotes, leaders, winners, tied } = proposal.election;
+  if (proposal.tally.approval)
+    return { minimum: BigInt(minimumVotes), leaders, winners, tied, mandate: null };
+  // Before the vote, the rules are unverified and cannot affect the count.
+  const rules = proposal.totalPower ? proposal.rules : { minYes: { numerator: 0, denominator: 1 } };
+  return countElection({ ...proposal, rules });
+}
+
 /** @type {(verifier: Verifier, id: SDK.Integer, options?: SDK.ReadOptions) => Promise<any>} */
 export async function readElection(verifier, id, options) {
   const proposal = await derivedProposal(verifier, id, options);
@@ -101,9 +111,7 @@ export async function readElection(verifier, id, options) {
     ...each,
     votes: isReceipt ? null : each.votes,
   }));
-  // Before the vote, the rules are unverified and cannot affect the count.
-  const rules = proposal.totalPower ? proposal.rules : { minYes: { numerator: 0, denominator: 1 } };
-  const count = isReceipt ? null : countElection({ ...proposal, rules });
+  const count = isReceipt ? null : electionCount(proposal);
   return { committee, candidates, candidatesHash, restructures, ratification, count, verifiedAt };
 }
 

@@ -94,7 +94,7 @@ export interface Election {
    * once the proposal is pruned, and under the rules of protocol version 4. False from version 6.
    */
   restructures: boolean | null;
-  /** Null before the vote, and if the vote opened before protocol version 6. */
+  /** Null unless the vote opened under protocol version 6. */
   ratification: {
     /** Whether the winners need a Yes/No vote even if nobody demands it. */
     required: boolean;
@@ -112,7 +112,10 @@ export interface Election {
     winners: string[];
     /** Candidates who are tied for the last seat. The earlier nomination wins. */
     tied: string[];
-    /** The votes of the weakest winners who could approve a motion, or the best achievable. */
+    /**
+     * The votes of the weakest winners who could approve a motion, or the best achievable. Null in
+     * an approval vote.
+     */
     mandate: bigint | null;
   } | null;
 }
@@ -153,7 +156,7 @@ export interface Client {
   /** Verified stake totals, in base units. */
   stake(address: string, options?: ReadOptions): Promise<Stake>;
   stake(address: string): Promise<Stake>;
-  /** Verifies the text, actions, status and vote totals. */
+  /** Verifies the text, actions, status, vote totals and winners. */
   proposal(id: Integer, options?: ReadOptions): Promise<VerifiedProposal>;
   proposal(id: Integer): Promise<VerifiedProposal>;
   /** All proposals of a status, newest first. Proven complete from protocol version 7. */
@@ -342,6 +345,8 @@ export interface VoteOptions extends SubmitOptions {
 export type VoteOption = 'yes' | 'no' | 'abstain' | 'veto';
 /** One option, or weights that add up to 10,000. */
 export type Choice = VoteOption | Partial<Record<VoteOption, number>>;
+/** An index, counted from 0, the label of an option or a bid, or a candidate's address. */
+export type Tick = number | string;
 /** Candidates' addresses for an even split, or weights by address that add up to 10,000. */
 export type Allocation = readonly string[] | Record<string, number>;
 
@@ -476,7 +481,15 @@ export interface Wallet extends FeePayer, MotionMethods {
   vote(proposal: Integer, choice: Choice, options?: VoteOptions): Promise<Receipt>;
   /** Casts a ranked ballot: one rank for each option, then one for None. 1 is best. */
   rank(proposal: Integer, ranks: number[], options?: VoteOptions): Promise<Receipt>;
-  /** Votes for candidates in an election. Use `vote` for No, Abstain and Veto. */
+  /**
+   * Ticks everything that you accept in an election, a funding round or an approval poll. Each tick
+   * gets your whole power, and the rest get a No. Use `vote` for No, Abstain and Veto.
+   */
+  approve(proposal: Integer, ticks: readonly Tick[], options?: VoteOptions): Promise<Receipt>;
+  /**
+   * Splits your power in an election that opened before protocol version 7. In a later one, it
+   * ticks each named candidate, whatever the weight, as `approve` does.
+   */
   elect(proposal: Integer, candidates: Allocation, options?: VoteOptions): Promise<Receipt>;
   /** Submits a proposal and returns its ID. */
   propose(draft: ProposalDraft, options?: SubmitOptions): Promise<number>;

@@ -18,6 +18,7 @@ import {
 } from './client/index.js';
 import { checkOptions, ensure, fromNode, rethrow, unsigned } from './errors.js';
 import {
+  approvalBallot,
   electionBallot,
   proposalAction,
   rankedBallot,
@@ -361,6 +362,8 @@ export async function openWallet(context, source, walletOptions) {
     vote: (id, choice, options = {}) => cast(id, options, () => weightedBallot(choice)),
     rank: (id, ranks, options = {}) =>
       cast(id, options, (proposal) => rankedBallot(proposal, ranks)),
+    approve: (id, ticks, options = {}) =>
+      cast(id, options, (proposal) => approvalBallot(verifier, proposal, ticks)),
     elect: (id, choice, options = {}) =>
       cast(id, options, (proposal) => electionBallot(verifier, proposal, choice)),
     async propose(draft, options = {}) {
