@@ -31,9 +31,9 @@ enum Sample {
     }
 
     private static let plainProposal = """
-        {"options": null, "optionDryRuns": null, "slates": null, "winner": null, "discussion": null,
+        {"options": null, "optionDryRuns": null, "slates": null, "winner": null, "winners": null, "discussion": null,
          "comments": null, "revisions": null, "election": null,
-         "tally": {"ranked": null, "tie": null}}
+         "tally": {"ranked": null, "approval": null, "tie": null}}
         """
 
     private static func json(_ type: any Codable.Type, _ changes: JSON) throws -> JSON {

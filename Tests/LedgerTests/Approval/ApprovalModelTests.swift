@@ -47,8 +47,10 @@ private struct ApprovalRun {
         let world = try ElectionWorld { net in
             for (account, representative) in delegations {
                 let list = [Representative(account: representative, weight: 5_000)]
-                let action = RepresentationAction(group: .general, representatives: list)
-                try net.send(.representation(action), from: account)
+                let actions = TopicGroup.allCases.map {
+                    Action.representation(RepresentationAction(group: $0, representatives: list))
+                }
+                try #require(try net.attempt(all: actions, from: account) == "ok")
             }
         }
         let (ones, amounts) = (

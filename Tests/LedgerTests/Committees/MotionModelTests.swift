@@ -103,6 +103,10 @@ private struct MotionRun {
         switch (dice.below(100), id) {
         case (0..<30, let id?): try perform(.vote(id, approves: dice.oneIn(2)), by: sender)
         case (30..<55, let id?):
+            if model.motions[id].waitEnd ?? 0 > model.now, dice.oneIn(2) {
+                try net.skip(days: 3)
+                try catchUp()
+            }
             try perform(.execute(id), by: sender)
             guard failed.contains(id), dice.oneIn(2) else { break }
             try net.send(.give(9, to: world.address))

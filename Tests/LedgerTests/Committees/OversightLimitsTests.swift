@@ -258,6 +258,28 @@ import Testing
         #expect(try net.proposal(later).vote?.tally.yes == powers[0] + powers[1])
     }
 
+    @Test func `nor in the ratification of an election from before the upgrade`() throws {
+        let world = try staked(.six, delay: 0)
+        let net = world.net
+        let list = [Representative(account: Mainnet.bob, weight: 10_000)]
+        let naming = RepresentationAction(group: .people, representatives: list)
+        try #require(try world.run(.representation(naming)) == "ok")
+        let upgrade = try net.approveUpgrade()
+        try net.wait(days: 13)
+        let id = try net.submit(.of([[.electing()]]), discussion: day)
+        for member in Community.members.suffix(3) {
+            try net.send(.committee(.stand(id, deposit: .whole(100))), from: member)
+        }
+        try net.wait(hours: 25)
+        for voter in Community.operators { try net.send(net.view(id).approval, from: voter) }
+        try net.activate(upgrade)
+        let ratification = try #require(try net.awaitRatification(of: id))
+        try net.send(net.ballot(on: ratification), from: Mainnet.bob)
+        let ballot = GovernanceQueries.ballot(
+            of: Mainnet.bob, on: ratification, over: net.chain.state)
+        #expect(ballot?.received == 0)
+    }
+
     // MARK: Restarts and counts
 
     @Test(arguments: Revision.newestTwo)

@@ -64,7 +64,7 @@ extension ProposalView {
         let isMajority = 2 * approval.part == approval.whole
         let yes = "Yes from at least \(ratio(rules.minYes)) of all voting power"
         var lines: [Line]
-        // A Minimum Yes can imply the other two rules and, without abstentions, they often imply it.
+        // Show only the rules that bind: a Minimum Yes can imply the others, or follow from them.
         if support.part * quorum.whole >= quorum.part * support.whole,
             support.part * approval.whole > approval.part * support.whole
         {

@@ -20,7 +20,6 @@ extension GovernanceCommand {
                   althing gov vote 1 yes=60%,no=40% --from bob --reason "good, but late"
                   althing gov vote 1 yes --from @validators
                   althing gov vote 2 --rank oak,raven,none --from bob
-                  althing gov vote 2 --rank raven,none,rest --from carol
                   althing gov vote 7 --for bob,carol --from dave
                 """)
 
@@ -40,8 +39,7 @@ extension GovernanceCommand {
         @Option(
             name: .customLong("for"),
             help: """
-                In an election, a funding round or an approval poll: everything that you accept, \
-                like 1,3,bob. Use numbers, labels, or the addresses or contacts of candidates.
+                All candidates, bids or options that you accept, by number or name: 1,3,bob.
                 """)
         var candidates: String?
 

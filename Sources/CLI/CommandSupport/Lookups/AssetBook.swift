@@ -140,21 +140,22 @@ package struct AssetBook {
                 text, name, symbol: symbol, decimals: entry.decimals))
     }
 
-    /// A user token's symbol needs no number while no other token has the same one.
+    /// A user token's symbol needs no number while no other token has the same one, and no
+    /// governance asset a similar one.
     ///
     /// - Parameter place: where the symbol was typed, for the error.
     package func entry(_ symbol: String, _ place: String) throws -> Entry {
         if let entry = entries.first(where: { $0.symbol == symbol }) { return entry }
         let tokens = entries.filter { $0.symbol == "\(symbol)-\($0.id)" }
-        if isComplete, Set(tokens.map(\.id)).count == 1 { return tokens[0] }
+        // The program never suggests a token: the nearest may be an imitation.
+        let near = nearest(to: symbol, in: entries.map(\.symbol).filter { !$0.contains("-") })
+        if isComplete, near == nil, Set(tokens.map(\.id)).count == 1 { return tokens[0] }
         let list = "`\(NextCommand.text(["asset", "list"]))` lists the assets"
         guard tokens.isEmpty else {
             throw CommandError(
-                "asset.unknown", "\(place): several tokens may be called `\(symbol)`",
+                "asset.unknown", "\(place): the symbol `\(symbol)` may be ambiguous",
                 hint: "write \(symbol)-NUMBER; \(list)", exit: .usage)
         }
-        // The program never suggests a token: the nearest may be an imitation.
-        let near = nearest(to: symbol, in: entries.map(\.symbol).filter { !$0.contains("-") })
         let hint =
             if let near, symbol.dropFirst() == near {
                 // Other chains write `ualt` for a millionth, and the same number would be too much.

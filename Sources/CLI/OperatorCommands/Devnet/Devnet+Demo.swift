@@ -2,6 +2,7 @@ import API
 import Chain
 import CommandSupport
 import Foundation
+import HomeDirectory
 import Terminal
 
 extension Devnet {
@@ -12,8 +13,8 @@ extension Devnet {
     /// Sends the sample community's transactions through this binary's own commands.
     func playDemo() async throws {
         let steps = DemoStory.steps
-        try DemoStory.bids.text.write(
-            toFile: path + "/" + DemoStory.bids.file, atomically: false, encoding: .utf8)
+        try DurableFile.create(
+            path + "/" + DemoStory.bids.file, with: Array(DemoStory.bids.text.utf8))
         defer { Console.showInPlace("") }
         for (index, step) in steps.enumerated() {
             Console.showInPlace(

@@ -198,7 +198,7 @@ extension AnyJSON {
     /// What may be left out of actions, wherever it belongs.
     fileprivate static let usual: [String: AnyJSON] = [
         "asset": 0, "text": "", "time": "", "start": "", "cliff": "", "end": "", "supply": [],
-        "payments": [], "arguments": "",
+        "payments": [], "arguments": "", "over": 0,
     ]
 
     /// The same by action type. Content hashes have no default: they say what the signer reviewed.

@@ -5,11 +5,12 @@ import StateTree
 /// For one warm-up after the upgrade to version 7, a vote's snapshot still shows the
 /// representatives that elected committees had. Such a vote overrides them when it opens.
 enum FormerRepresentatives {
+    /// Call this for every vote that opens, because `areOverridden` relies on it.
     static func override(
-        in proposal: Proposal, _ vote: inout ProposalVote, at block: BlockContext, _ rules: Rules,
-        _ state: inout State
+        in proposal: Proposal, _ vote: inout ProposalVote, _ state: inout State
     ) throws(Rejection) {
         guard spansUpgrade(vote, in: state) else { return }
+        let rules = Rules(over: state.base)
         for entry in state.entries(in: .electedCommittees, limit: .max) {
             let committee = Address(Array(entry.key.suffix(32)))
             let held = try state.searching { state, count throws(Rejection) in

@@ -114,10 +114,12 @@ enum Ratifications {
             deposit: ProposalDeposit(required: .zero, sum: .zero, escrowed: .zero, depositors: 0),
             phase: .voting)
         let snapshot = Staking.snapshot(at: block, warmUp: parameters.warmUp, in: state)
-        proposal.vote = ProposalVote(
+        var vote = ProposalVote(
             openedHeight: block.height, openedAt: block.now, snapshot: snapshot,
             totalPower: VotingPower.total(at: snapshot, in: state), row: row)
-        proposal.vote?.countsVetoAsNo = Oversight.countsVetoAsNo(in: content, block.revision)
+        vote.countsVetoAsNo = Oversight.countsVetoAsNo(in: content, block.revision)
+        try FormerRepresentatives.override(in: proposal, &vote, &state)
+        proposal.vote = vote
         state.write(.lastProposal, id)
         state.write(.proposalContent(id), content)
         state.write(.committees(.role(id)), OversightRole.ratification(election: election))

@@ -126,7 +126,7 @@ extension Governance {
         vote.allowsSecondCall = SecondCall.isAllowed(for: content, kind, at: block, in: state)
         vote.countsVetoAsNo = Oversight.countsVetoAsNo(in: content, block.revision)
         beginCount(of: &vote, on: content, block.revision, in: state)
-        try FormerRepresentatives.override(in: proposal, &vote, at: block, rules, &state)
+        try FormerRepresentatives.override(in: proposal, &vote, &state)
         proposal.vote = vote
         Oversight.didOpen(&proposal, content.decisions, at: block, rules: rules, in: &state)
         noteOpenDeposit(of: proposal, at: block, in: &state)

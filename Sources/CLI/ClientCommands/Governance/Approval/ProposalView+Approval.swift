@@ -31,7 +31,8 @@ extension ProposalView {
         let line =
             count.needed > answers
             ? "\(rounded(count.needed)) in votes"
-            : "more than \(share(count.needed, of: answers)) of the \(rounded(answers)) that did not abstain"
+            : "more than \(share(count.needed, of: answers)) of the \(rounded(answers)) "
+                + "that did not abstain"
         return rows + [.field("line", "each \(proposal.optionNoun) needs " + line)]
             + resultLines(count, of: proposal)
     }

@@ -72,13 +72,7 @@ extension GovernanceCommand {
                 summary: (isCandidate ? "raise your deposit in " : "stand in ") + subject,
                 effects: [
                     .field("candidacy", "a deposit of \(chain.text(amount)) in total"),
-                    .field(
-                        "at risk",
-                        (chain.revision.hasApprovalVotes
-                            ? "a fifth of what exceeds \(chain.text(chain.parameters.depositBase)), "
-                            : "a fifth, if you miss the minimum share of the votes, or ")
-                            + "if the election fails with all \(CandidateList.countMax) places taken"
-                    ),
+                    .field("at risk", Self.risk(on: chain)),
                     .field(
                         "binding",
                         "you cannot withdraw after "
@@ -94,6 +88,14 @@ extension GovernanceCommand {
                     }
                     return []
                 })
+        }
+
+        private static func risk(on chain: ChainInfo) -> String {
+            let loss =
+                chain.revision.hasApprovalVotes
+                ? "a fifth of what exceeds \(chain.text(chain.parameters.depositBase)),"
+                : "a fifth, if you miss the minimum share of the votes, or"
+            return "\(loss) if the election fails with all \(CandidateList.countMax) places taken"
         }
     }
 }
