@@ -18,7 +18,8 @@ let indexer = Package(
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             resources: [
-                .embedInCode("schema.sql"), .embedInCode("schema2.sql"), .embedInCode("ingest.sql"),
+                .embedInCode("schema.sql"), .embedInCode("schema2.sql"),
+                .embedInCode("schema3.sql"), .embedInCode("ingest.sql"),
                 .embedInCode("committees.sql"), .embedInCode("restart.sql"),
             ],
             swiftSettings: [

@@ -1,4 +1,7 @@
-"""Tests althing-indexer against one chain. The tests run in order, as that chain ages."""
+"""Tests althing-indexer against one chain. The tests run in order, as that chain ages.
+
+The chain starts with protocol version 6, whose history must stay indexed, and then upgrades.
+"""
 
 import itertools
 import json
@@ -7,32 +10,40 @@ import ssl
 import time
 from collections.abc import Callable
 from contextlib import AbstractContextManager
-from dataclasses import dataclass
 
+import approvals
+from chain import (
+    API,
+    ELECTION,
+    HOSTILE,
+    OPTIONS,
+    POLL,
+    RANKED,
+    RATIFICATION,
+    SPEND,
+    U64_MAX,
+    Fixture,
+    advance,
+    check_balances,
+    check_blocks,
+    check_everything,
+    check_expiry,
+    check_governance,
+    check_members,
+    net,
+    propose,
+)
 from harness import api, postgres
 from harness.binary import REPOSITORY
 from harness.cluster import Cluster
-from harness.devnet import Devnet
 from harness.expect import equal, wait_for
 from harness.nginx import self_sign
 from harness.postgres import PASSWORD, Database
 from harness.proxy import Request, serve
 from harness.steps import play
 
-HOSTILE = "'); DROP TABLE blocks; -- $$ $1 %s \\u0000 \\\\\" þing 🗳 \\"
-U64_MAX = 2**64 - 1
-OPTIONS = ("yes", "no", "abstain", "veto")
-POLL, RANKED, SPEND, ELECTION = 1, 2, 3, 4
 COMMITTEE_TABLES = ("committees", "committee_members", "motions", "motion_votes", "candidates")
-
-net = Devnet("indexer")
-API = net.node
-
-
-@dataclass
-class Fixture:
-    cluster: postgres.Cluster
-    database: Database  # Follows the chain from genesis.
+APPROVAL_VIEWS = ("approval_options", "approvals", "bid_payments")
 
 
 def proxy(edit: Callable[[str, dict], int | None]) -> AbstractContextManager[str]:
@@ -48,11 +59,6 @@ def proxy(edit: Callable[[str, dict], int | None]) -> AbstractContextManager[str
     return serve(respond)
 
 
-def propose(proposal: str) -> None:
-    net.output(f"gov propose {proposal} --from dave")
-    wait_for("the vote", lambda: net.items("gov/proposals")[0]["status"] == "voting")
-
-
 def contains(log: str, text: str) -> None:
     assert text in log, f"expected '{text}' in:\n{log}"
 
@@ -61,74 +67,13 @@ def blocks_in(path: str, body: dict) -> list[dict]:
     return body["items"] if path.startswith("blocks/range") else []
 
 
-def check_balances(database: Database) -> None:
-    height, balances = database.height(), database.balances()
-    equal(balances, api.balances(API, height))
-    # /v1/balances may share a mistake with the movements; accounts are read from the state.
-    for (account, asset), amount in balances.items():
-        held = net.get(f"accounts/{account}?at={height}")["balances"]
-        equal([amount], [int(entry["amount"]) for entry in held if entry["asset"] == asset])
-
-
-def check_blocks(database: Database) -> None:
-    blocks = net.items("blocks/range", to=database.height(), **{"from": 1})
-    equal(
-        database.rows(
-            'SELECT hash, extract(epoch FROM time) * 1000 "timeMs" FROM blocks ORDER BY height'
-        ),
-        [{key: item["block"][key] for key in ("hash", "timeMs")} for item in blocks],
-    )
-    fields = ("hash", "sender", "code", "fee", "events")
-    equal(
-        database.rows(
-            "SELECT hash, sender, code, fee::text, events FROM transactions ORDER BY height, index"
-        ),
-        [{key: tx[key] for key in fields} for item in blocks for tx in item["transactions"]],
-    )
-    equal(
-        database.rows(
-            'SELECT tx, kind, sender "from", recipient "to", asset, amount::text, proposal '
-            "FROM movements WHERE height > 0 ORDER BY height, index"
-        ),
-        [movement for item in blocks for movement in item["movements"]],
-    )
-
-
-def check_governance(database: Database) -> None:
-    proposals = net.items("gov/proposals")
-    fields = ("id", "status", "title", "actions", "options", "winner")
-    equal(
-        database.rows(f"SELECT {', '.join(fields)} FROM proposals ORDER BY id DESC"),
-        [{key: proposal.get(key) for key in fields} for proposal in proposals],
-    )
-    for number in (proposal["id"] for proposal in proposals):
-        expected = [
-            {"proposal": number, "power": int(ballot["power"]), "own_power": int(ballot["own"])}
-            | {key: ballot.get(key) for key in ("voter", "height", "ranks", "allocation", "reason")}
-            | {key: int(ballot["amounts"][key]) for key in OPTIONS}
-            for ballot in net.items(f"gov/proposals/{number}/votes")
-        ]
-        equal(
-            database.rows(f"SELECT * FROM ballots WHERE proposal = {number} ORDER BY voter"),
-            sorted(expected, key=lambda ballot: ballot["voter"]),
-        )
-    sums = ", ".join(f"sum({option})" for option in OPTIONS)
-    equal(
-        database.execute(f"SELECT {sums} FROM ballots WHERE proposal = {POLL}"),
-        database.execute(f"SELECT {', '.join(OPTIONS)} FROM proposals WHERE id = {POLL}"),
-    )
-
-
-def check_everything(database: Database) -> None:
-    check_balances(database)
-    check_blocks(database)
-    check_governance(database)
-
-
 def governance(database: Database) -> list[dict]:
     proposals = database.rows("SELECT to_jsonb(p) - 'archive' FROM proposals p ORDER BY id")
     candidates = database.rows("TABLE candidates ORDER BY proposal, number")
-    return proposals + candidates + database.rows("TABLE ballots ORDER BY proposal, voter")
+    options = database.rows("TABLE approval_options ORDER BY proposal, option")
+    return (
+        proposals + candidates + options + database.rows("TABLE ballots ORDER BY proposal, voter")
+    )
 
 
 def follows_a_live_chain(f: Fixture) -> None:
@@ -168,6 +113,7 @@ def follows_a_live_chain(f: Fixture) -> None:
         poll, ranked = map(int, f.database.execute(represented).split())
         assert poll < ranked < before, (poll, ranked, before)
 
+        advance(SPEND, "queued")
         net.output("devnet warp 11m")
         wait_for("execution", lambda: all(p["result"] for p in net.items("gov/proposals")))
         indexer.wait_for_block(net.height())
@@ -367,27 +313,19 @@ def follows_elections_and_members(f: Fixture) -> None:
     net.output("send frank 1alt --as crew --from alice")
     net.output("committee resign crew --from carol")
     net.output("send frank 2alt --as crew --from alice")
+    advance(ELECTION, "queued")
+    net.output(f"gov petition reopen {ELECTION} --from validator1")
     net.output("devnet warp 11m")
-    net.output(f"gov watch {ELECTION}")
+    advance(RATIFICATION, "voting", minutes=0)
+    net.output(f"gov vote {RATIFICATION} yes --from validator1")
+    advance(RATIFICATION, "queued")
+    advance(ELECTION, "executed")
     f.database.index(API)
     net.output(f"gov claim {ELECTION} --from judy")
     f.database.index(API)
 
     check_everything(f.database)
-    listed = net.get(f"gov/proposals/{ELECTION}")["election"]["candidates"]
-    equal(
-        f.database.rows(
-            "SELECT candidate account, deposit::text, votes::text, seated FROM candidates "
-            "ORDER BY number"
-        ),
-        [{key: each[key] for key in each.keys() - {"profile"}} for each in listed],
-    )
-    recount = f.database.rows("SELECT candidate, sum(votes)::text FROM allocations GROUP BY 1")
-    equal({r["candidate"]: r["sum"] for r in recount}, {c["account"]: c["votes"] for c in listed})
-    equal(
-        {tuple(row.values()) for row in f.database.rows("TABLE committee_members")},
-        {(c["address"], m["account"]) for c in net.items("committees") for m in c["members"]},
-    )
+    check_members(f.database)
     statuses = f.database.execute("SELECT status FROM motions ORDER BY id").split()
     equal(statuses, ["executed"] * 4 + ["voided", "open"])
 
@@ -397,40 +335,73 @@ def follows_waits_and_suspensions(f: Fixture) -> None:
     motion = net.output("send judy 1alt -q --as board --from erin").strip()
     net.output(f"committee approve {motion} --from frank")
     f.database.index(API)
-    row = f"FROM motions WHERE id = {motion}"
-    equal(
-        int(f.database.execute(f"SELECT (extract(epoch FROM expires_at) * 1000)::bigint {row}")),
-        net.get(f"motions/{motion}")["expiresMs"],
-    )
+    check_expiry(f.database, motion)
     suspension = net.output("gov propose suspend board -q --from alice").strip()
     net.output(f"gov vote {suspension} yes --from validator1,alice")
-    net.output("devnet warp 11m")
-    net.output(f"gov watch {suspension}")
+    advance(int(suspension), "queued")
+    advance(int(suspension), "executed")
     f.database.index(API)
-    equal(f.database.execute(f"SELECT status {row}"), "voided")
+    equal(f.database.execute(f"SELECT status FROM motions WHERE id = {motion}"), "voided")
+
+
+def follows_a_dissolution_and_the_upgrade(f: Fixture) -> None:
+    net.output("committee create club --members alice,bob --threshold 2 --from alice")
+    net.move_to_dissolve("club", "alice")
+    net.output(f"committee approve {net.output('committee queue club -q')} --from bob")
+    upgrade = propose("upgrade")
+    net.output(f"gov vote {upgrade} yes --from validator1")
+    advance(upgrade, "executed")
+    wait_for("version 7", lambda: net.get("upgrade")["number"] == 7)
+    f.database.index(API)
+    equal(f.database.execute("SELECT name FROM committees WHERE dissolved_height > 0"), "club")
+    check_members(f.database)
+    check_everything(f.database)
+
+
+def older_index(f: Fixture, version: int) -> Database:
+    """A copy in an older schema that has already passed all blocks. Its owner has added a view."""
+    name, sources = f"version{version}", REPOSITORY / "Tools/indexer/Sources/Indexer"
+    scripts = ("committees.sql", "schema.sql", "schema2.sql")[: version + 1]
+    f.database.execute(f"CREATE SCHEMA {name}")
+    old = Database(f"{f.database.conninfo} options=-csearch_path={name}")
+    old.execute(
+        "SET check_function_bodies = off;"
+        + "".join((sources / script).read_text() for script in scripts)
+        + "CREATE VIEW own AS TABLE ballots"
+    )
+    layout = old.rows(
+        "SELECT table_name, string_agg(column_name, ',') FROM information_schema.columns "
+        f"WHERE table_schema = '{name}' AND table_name NOT IN ('balances', 'allocations', 'own') "
+        "AND column_name NOT IN ('power', 'schema_version') GROUP BY 1"
+    )
+    for table, columns in map(dict.values, layout):
+        old.execute(f"INSERT INTO {table} ({columns}) SELECT {columns} FROM public.{table}")
+    return old
 
 
 def upgrades_the_first_schema(f: Fixture) -> None:
-    """The old index has already passed the committees' blocks, and its owner has added a view."""
-    schema = (REPOSITORY / "Tools/indexer/Sources/Indexer/schema.sql").read_text()
-    f.database.execute("CREATE SCHEMA old")
-    old = Database(f"{f.database.conninfo} options=-csearch_path=old")
-    old.execute(f"{schema} CREATE VIEW own AS TABLE ballots")
-    for table in ("indexer", "blocks", "transactions", "movements", "proposals", "ballots"):
-        columns = old.execute(
-            "SELECT string_agg(column_name, ',') FROM information_schema.columns "
-            f"WHERE (table_schema, table_name) = ('old', '{table}') "
-            "AND column_name NOT IN ('power', 'schema_version')"
-        )
-        old.execute(f"INSERT INTO {table} ({columns}) SELECT {columns} FROM public.{table}")
+    old = older_index(f, 1)
     before = tables(old, "own")
     old.execute("CREATE TABLE motions ()")
     contains(old.index(API, status=1), '"motions" already exists')
     old.execute("DROP TABLE motions")
     contains(old.index(API), "Upgrading")
     assert "Upgrading" not in old.index(API)
-    added = (*COMMITTEE_TABLES, "allocations")
+    added = (*COMMITTEE_TABLES, "allocations", *APPROVAL_VIEWS)
     equal(tables(old, "own", *added), before + tables(f.database, *added))
+
+
+def upgrades_the_second_schema(f: Fixture) -> None:
+    old = older_index(f, 2)
+    old.execute("CREATE VIEW shares AS TABLE allocations")
+    # Release 0.6 does not recognise the count of an approval election.
+    old.execute(f"UPDATE candidates SET votes = NULL WHERE proposal <> {ELECTION}")
+    before = tables(old, "own")
+    contains(old.index(API), "Upgrading")
+    assert "Upgrading" not in old.index(API)
+    kept = (*COMMITTEE_TABLES, *APPROVAL_VIEWS)
+    equal(tables(old, "own", "shares", *kept), before + tables(f.database, "allocations", *kept))
+    equal(governance(old), governance(f.database))
 
 
 def refuses_a_second_instance(f: Fixture) -> None:
@@ -464,9 +435,9 @@ def explains_bad_settings_without_the_password(f: Fixture) -> None:
     assert "Quote" in log and PASSWORD not in log, log
     latin = f.cluster.create_database("ENCODING 'LATIN1' TEMPLATE template0")
     contains(latin.index(API, status=1), "UTF8")
-    f.database.execute("UPDATE indexer SET schema_version = 3")
+    f.database.execute("UPDATE indexer SET schema_version = 4")
     contains(f.database.index(API, status=1), "newer schema")
-    f.database.execute("UPDATE indexer SET schema_version = 2")
+    f.database.execute("UPDATE indexer SET schema_version = 3")
 
 
 def matches_the_manual(f: Fixture) -> None:
@@ -487,6 +458,7 @@ def without_archive(path: str, body: dict) -> None:
     elif path.startswith("gov/proposals"):
         for proposal in body.get("items", [body]):
             proposal.update(title="", body="", actions=[], opensAtMs=None)
+            proposal["tally"].pop("approval", None)
             proposal["archive"] = {"missing": ["text", "timeline", "ballots"], "unverified": []}
     # A vote that is changed within its block.
     for tx in itertools.chain(*(item["transactions"] for item in blocks_in(path, body))):
@@ -540,7 +512,7 @@ def starts_on_a_pruned_node(f: Fixture) -> None:
     equal(governance(database), governance(f.database))
     # As with the committees of a genesis, no event in this index announces them.
     for query in (
-        "TABLE committees ORDER BY 1",
+        "SELECT * FROM committees WHERE dissolved_height IS NULL ORDER BY 1",
         "TABLE committee_members ORDER BY 1, 2",
         "SELECT m, member FROM motions m JOIN motion_votes ON motion = id WHERE status = 'open'",
     ):
@@ -593,7 +565,12 @@ TESTS = (
     attributes_motions_to_their_committee,
     follows_elections_and_members,
     follows_waits_and_suspensions,
+    follows_a_dissolution_and_the_upgrade,
+    approvals.follows_approval_ballots,
+    approvals.follows_a_reopened_funding_round,
+    approvals.follows_an_approval_election,
     upgrades_the_first_schema,
+    upgrades_the_second_schema,
     refuses_a_second_instance,
     explains_bad_settings_without_the_password,
     matches_the_manual,
@@ -610,12 +587,15 @@ PARAMETERS = (
     "gov.textPeriod=10m",
     "gov.spendSmallPeriod=10m",
     "gov.peoplePeriod=10m",
-    "gov.peopleDelay=1s",
-    "gov.spendSmallDelay=1s",
+    "gov.peopleDelay=10m",
+    "gov.spendSmallDelay=10m",
+    "gov.protocolPeriod=10m",
+    "gov.protocolDelay=1s",
+    "gov.petitionPeriod=10m",
     "gov.committeeDelay=1s",
 )
 
 if __name__ == "__main__":
     with net, postgres.cluster() as cluster:
-        net.up(*PARAMETERS)
+        net.up(*PARAMETERS, protocol=6)
         play(TESTS, Fixture(cluster, cluster.create_database()))

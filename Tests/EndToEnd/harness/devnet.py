@@ -1,7 +1,9 @@
 """A chain with funded accounts, run by `althing devnet`. Its nodes are numbered from 1."""
 
 import json
+import re
 import shutil
+from collections.abc import Callable
 
 from . import api
 from .api import Json
@@ -29,18 +31,28 @@ class Devnet(Sandbox):
         self.apis = {n: f"http://{host}" for n, host in self.hosts.items()}
         self.node = self.environment["ALTHING_NODE"] = self.apis[1]
 
-    def up(self, *parameters: str, rules: str = "dev") -> None:
+    def up(self, *parameters: str, rules: str = "dev", protocol: int | None = None) -> None:
         """Starts as few validators as the rules allow. Each parameter is NAME=VALUE."""
         validators = 4 if rules == "mainnet" else 1
         command = f"devnet up --rules {rules} --validators {validators} --ports {self.first_port}"
         equal(self.run(command, *(f"--set={each}" for each in parameters))["node"], self.node)
+        if protocol:
+            self.edit_genesis(lambda genesis: genesis.update(protocolVersion=str(protocol)))
 
     def remove_genesis_names(self) -> None:
         """Restarts a new chain without account names, as on mainnet. The CLI keeps its keys."""
+
+        def remove(genesis: Json) -> None:
+            for account in genesis["accounts"]:
+                del account["name"]
+
+        self.edit_genesis(remove)
+
+    def edit_genesis(self, edit: Callable[[Json], None]) -> None:
+        """Discards the chain's blocks, and starts it again from the edited genesis."""
         self.output("devnet down")
         genesis = json.loads((self.home / "genesis.json").read_text())
-        for account in genesis["accounts"]:
-            del account["name"]
+        edit(genesis)
         for file in self.home.glob("**/genesis.json"):
             file.write_text(json.dumps(genesis))
         for node in self.home.glob("validator*"):
@@ -64,6 +76,19 @@ class Devnet(Sandbox):
         path.with_suffix(".new").write_text(json.dumps(conditions))
         path.with_suffix(".new").replace(path)
         self.run("devnet warp 1s")
+
+    def move_to_dissolve(self, committee: str, member: str) -> None:
+        """Opens a motion that only version 6 accepts, and for which the CLI has no command."""
+        file = self.directory / f"dissolve-{committee}.json"
+        change = f"committee set-members {committee} --members {member} --threshold 1"
+        self.output(f"{change} --motion-title Dissolve --from {member} --save {file}")
+        saved = json.loads(file.read_text())
+        # ActionEncoding.md: `setMembers` is 16 · 1, and `dissolveCommittee` is 16 · 2.
+        action = rf"(?<={b'Dissolve'.hex()}01)100101\w{{64}}01"
+        saved |= {"transaction": re.sub(action, "1002", saved["transaction"]), "signatures": []}
+        file.write_text(json.dumps(saved))
+        self.output(f"tx sign {file} --key {member}")
+        self.output(f"tx wait {self.run(f'tx submit {file}')['hash']}")
 
     def address(self, account: str) -> str:
         return self.run(f"account show {account}")["address"]

@@ -59,7 +59,9 @@ final class Database {
         }
         hasHeldLock = true
         let version = try query("SELECT pg_temp.schema_version()").first.flatMap { Int($0) } ?? 0
-        let migrations = [PackageResources.schema_sql, PackageResources.schema2_sql]
+        let migrations = [
+            PackageResources.schema_sql, PackageResources.schema2_sql, PackageResources.schema3_sql,
+        ]
         for script in migrations.dropFirst(version) {
             if version > 0 { log("Upgrading the schema, which reads all stored transactions.") }
             try run(script: script)

@@ -137,13 +137,18 @@ struct Follower {
 
     private mutating func copyGovernance() async throws {
         // No event announces a proposal older than the index, or one that the node's archive gains.
-        if nextSweep <= .now {
+        let isSweep = nextSweep <= .now
+        if isSweep {
             try await node.list("gov/proposals") {
                 try database.query("SELECT pg_temp.sweep($1)", $0)
             }
             try await sweepCommittees()
-            nextSweep = .now + .seconds(300)
         }
+        for id in try database.query("SELECT pg_temp.stale_expiries($1)", "\(isSweep)") {
+            guard let motion = try await node.find("motions/\(id)") else { continue }
+            try database.query("SELECT pg_temp.put_expiry($1)", motion.text)
+        }
+        if isSweep { nextSweep = .now + .seconds(300) }
         while let id = try database.query("SELECT proposal FROM indexer_queue LIMIT 1").first {
             try await database.transaction { try await copyProposal(id) }
             outageStart = nil

@@ -26,8 +26,8 @@ BEGIN
         WHEN 'motionVoted' THEN
             PERFORM pg_temp.put_motion_vote(event, at_height);
         WHEN 'motionWaiting' THEN
-            UPDATE motions SET expires_at = blocks.time + interval '1440 hours' -- 60 days
-            FROM blocks WHERE id = (event ->> 'motion')::bigint AND height = at_height;
+            -- The new expiry depends on the chain's rules, so it is read from the node.
+            UPDATE motions SET expires_at = NULL WHERE id = (event ->> 'motion')::bigint;
         WHEN 'motionEnded' THEN
             PERFORM pg_temp.end_motion(event, at_height, tx);
         ELSE
@@ -95,6 +95,20 @@ CREATE FUNCTION pg_temp.sweep_committees(page jsonb) RETURNS SETOF bigint LANGUA
     WHERE NOT EXISTS (SELECT FROM motions WHERE id = queued::bigint);
 $$;
 
+-- A hold moves an expiry without an event, so a sweep also reads the motions that can be held.
+CREATE FUNCTION pg_temp.stale_expiries(is_sweep boolean) RETURNS SETOF bigint LANGUAGE sql AS $$
+    SELECT id FROM motions WHERE status = 'open' AND expires_at IS NULL
+    UNION
+    SELECT id FROM motions JOIN committees ON address = committee
+    WHERE is_sweep AND elected AND opened_height IS NOT NULL
+        AND (status = 'open' OR expires_at IS NULL);
+$$;
+
+CREATE FUNCTION pg_temp.put_expiry(m jsonb) RETURNS void LANGUAGE sql AS $$
+    UPDATE motions SET expires_at = pg_temp.to_time(m ->> 'expiresMs')
+    WHERE id = (m ->> 'id')::bigint;
+$$;
+
 -- Keeps the votes that the node no longer has.
 CREATE FUNCTION pg_temp.put_candidates(id bigint, election jsonb) RETURNS void LANGUAGE sql AS $$
     DELETE FROM candidates
@@ -102,7 +116,8 @@ CREATE FUNCTION pg_temp.put_candidates(id bigint, election jsonb) RETURNS void L
         AND NOT jsonb_path_query_array(election, '$.candidates[*].account') ? candidate;
 
     INSERT INTO candidates
-    SELECT id, account, ordinality, deposit, CASE WHEN election ? 'mandate' THEN votes END, seated
+    SELECT id, account, ordinality, deposit, CASE WHEN election ? 'minimumVotes' THEN votes END,
+        seated
     FROM ROWS FROM (jsonb_to_recordset(election -> 'candidates')
         AS (account text, deposit numeric, votes numeric, seated boolean)) WITH ORDINALITY
     ON CONFLICT (proposal, candidate) DO UPDATE

@@ -29,7 +29,7 @@ BEGIN
     IF to_regclass(quote_ident(current_schema()) || '.indexer') IS NULL THEN
         RETURN 0;
     END IF;
-    IF EXISTS (SELECT FROM indexer WHERE schema_version > 2) THEN
+    IF EXISTS (SELECT FROM indexer WHERE schema_version > 3) THEN
         RAISE 'The database has a newer schema. Upgrade althing-indexer.';
     END IF;
     -- The table has no row before the first block.
@@ -161,7 +161,7 @@ BEGIN
         FROM jsonb_populate_record(NULL::ballots, event -> 'power')
         ON CONFLICT (proposal, voter) DO UPDATE
         SET height = at_height, yes = excluded.yes, no = excluded.no, abstain = excluded.abstain,
-            veto = excluded.veto, ranks = NULL, allocation = NULL, reason = NULL
+            veto = excluded.veto, ranks = NULL, allocation = NULL, approved = NULL, reason = NULL
         WHERE at_height > coalesce(ballots.height, 0);
     ELSIF event ->> 'type' = 'powerTakenBack' THEN
         INSERT INTO ballots (proposal, voter, yes, no, abstain, veto)
@@ -208,6 +208,13 @@ BEGIN
         opens_at = pg_temp.to_time(p ->> 'opensAtMs'), ends_at = pg_temp.to_time(p ->> 'endsAtMs')
     WHERE id = number AND NOT coalesce(p #> '{archive,missing}' ? 'timeline', false);
 
+    -- A count that the node no longer has is kept only if it was final.
+    UPDATE proposals
+    SET winners = (SELECT winners FROM jsonb_to_record(p) AS won (winners integer[])),
+        approval = coalesce(
+            p #> '{tally,approval}', CASE WHEN status = p ->> 'status' THEN approval END)
+    WHERE id = number;
+
     UPDATE proposals
     SET status = p ->> 'status', track = p ->> 'track', winner = (p ->> 'winner')::integer,
         total_power = (p ->> 'totalPower')::numeric, archive = p -> 'archive',
@@ -223,16 +230,16 @@ BEGIN
 END $$;
 
 CREATE FUNCTION pg_temp.put_ballots(id bigint, items jsonb) RETURNS void LANGUAGE sql AS $$
-    INSERT INTO ballots
-        (proposal, voter, height, yes, no, abstain, veto, own_power, ranks, reason, allocation)
-    SELECT id, voter, height, yes, no, abstain, veto, own, ranks, reason, allocation
+    INSERT INTO ballots (proposal, voter, height, yes, no, abstain, veto, own_power, ranks, reason,
+        allocation, approved)
+    SELECT id, voter, height, yes, no, abstain, veto, own, ranks, reason, allocation, approved
     FROM jsonb_to_recordset(nullif(items, '[null]'))
             AS b (voter text, height bigint, amounts jsonb, own numeric, ranks int[], reason text,
-                allocation jsonb),
+                allocation jsonb, approved int[]),
         jsonb_to_record(amounts) AS a (yes numeric, no numeric, abstain numeric, veto numeric)
     ON CONFLICT (proposal, voter) DO UPDATE
     SET height = excluded.height, yes = excluded.yes, no = excluded.no, abstain = excluded.abstain,
         veto = excluded.veto, own_power = excluded.own_power, ranks = excluded.ranks,
-        reason = excluded.reason, allocation = excluded.allocation
+        reason = excluded.reason, allocation = excluded.allocation, approved = excluded.approved
     WHERE excluded.height >= coalesce(ballots.height, 0) AND excluded.power <= ballots.power;
 $$;
