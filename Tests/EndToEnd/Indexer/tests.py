@@ -520,9 +520,16 @@ def starts_on_a_pruned_node(f: Fixture) -> None:
 
 
 def follows_a_confirmed_restart(f: Fixture) -> None:
+    check_a_restart(f, protocol=6, motion="open")
+    check_a_restart(f, protocol=None, motion="voided")
+
+
+def check_a_restart(f: Fixture, protocol: int | None, motion: str) -> None:
     database = f.cluster.create_database()
     with Cluster("indexer-restart") as chain:
-        (node,) = chain.found((100_000,), kind="dev", settings={"disk.keep": "archive"})
+        (node,) = chain.found(
+            (100_000,), kind="dev", settings={"disk.keep": "archive"}, protocol=protocol
+        )
         chain.start()
         chain.send("committee create crew --members alice,v1 --threshold 2", "alice")
         chain.send("send crew 100alt", "alice")
@@ -548,7 +555,8 @@ def follows_a_confirmed_restart(f: Fixture) -> None:
         database.index(node.api)
         equal(database.balances(), api.balances(node.api, database.height()))
         equal(database.execute("SELECT title FROM proposals"), "Kept")
-        equal(database.execute("SELECT status FROM motions"), "open")
+        equal(database.execute("SELECT status FROM motions"), motion)
+        equal(node.get("motions/1")["status"], motion)
         equal(database.execute("SELECT count(*) FROM motion_votes"), "1")
         equal(database.execute("SELECT count(*) FROM committee_members"), "2")
 

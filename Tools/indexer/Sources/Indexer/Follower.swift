@@ -80,7 +80,7 @@ struct Follower {
             try await node.list("balances", query: "&height=\(height)") {
                 try database.query("SELECT pg_temp.add_restart_balances($1)", $0)
             }
-            try database.query("SELECT pg_temp.end_restart()")
+            try await database.query("SELECT pg_temp.end_restart($1)", node.get("upgrade").text)
         }
         log("Followed the restart of the chain.")
         nextSweep = .now

@@ -56,10 +56,17 @@ CREATE FUNCTION pg_temp.add_restart_balances(page jsonb) RETURNS void LANGUAGE s
 $$;
 
 -- A restart ends an epoch, which pays rewards, but it has no block that lists movements.
-CREATE FUNCTION pg_temp.end_restart() RETURNS void LANGUAGE sql AS $$
+CREATE FUNCTION pg_temp.end_restart(upgrade jsonb) RETURNS void LANGUAGE sql AS $$
     INSERT INTO movements (height, index, kind, sender, recipient, asset, amount)
     SELECT (SELECT height FROM indexer), row_number() OVER (ORDER BY account, asset) - 1,
         'unrecorded', CASE WHEN sum(amount) < 0 THEN account END,
         CASE WHEN sum(amount) > 0 THEN account END, asset, abs(sum(amount))
     FROM restart_changes GROUP BY account, asset HAVING sum(amount) <> 0;
+
+    -- From protocol version 7, it also voids the open motions without an event. The node has no
+    -- state from before the restart, but knows the epoch in which its version began.
+    UPDATE motions SET status = 'voided', ended_height = indexer.height
+    FROM indexer, jsonb_to_record(upgrade) AS version (number integer, since bigint)
+    WHERE status = 'open' AND (number > 7 OR number = 7
+        AND NOT EXISTS (SELECT FROM blocks WHERE height = indexer.height - 1 AND epoch < since));
 $$;

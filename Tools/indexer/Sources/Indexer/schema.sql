@@ -1,5 +1,5 @@
--- Documented in Sources/Manual/Developers/Indexer.md. Unsigned 64-bit values overflow bigint, so they
--- are numeric. Hashes and addresses use the "C" collation, which makes their indexes cheaper.
+-- Documented in Sources/Manual/Developers/Indexer.md. Unsigned 64-bit values overflow bigint, so
+-- they are numeric. Hashes and addresses use the "C" collation, which makes their indexes cheaper.
 -- This is version 1, which schema2.sql and schema3.sql extend.
 
 CREATE TABLE indexer (
