@@ -62,10 +62,23 @@ def report_motions_to_active_members(net: DAO) -> None:
         assert "no longer a member" in member.posts[-1]["text"], member.posts
 
 
+def report_a_dissolution(net: DAO) -> None:
+    """Committees could dissolve until protocol version 6."""
+    net.up(protocol=6)
+    net.run("committee create crew --members alice,carol --threshold 2 --from alice")
+    since = f"--since {net.height()}"
+    net.move_to_dissolve("crew", "alice")
+    net.run("committee approve 1 --from carol")
+    with webhook() as member, webhook() as outsider:
+        news(net, member, f"{since} --watch carol")
+        equal(member.field("headline")[-1], "A committee dissolved")
+        equal(news(net, outsider, f"{since} --watch bob"), [])
+
+
 def report_an_election_and_its_term(net: DAO) -> None:
     with webhook() as hook:
         news(net, hook)
-        net.propose("election", "election board --seats 1 --term 46d --nominations 1h")
+        net.propose("election", "election board --seats 1 --term 81d --nominations 1h")
         number = net.proposals["election"]
         equal(news(net, hook), ["nominationsOpened"])
         assert f"Nominations end: proposal {number}, Elect the committee board" in calendar(net)
@@ -90,7 +103,7 @@ def report_an_election_and_its_term(net: DAO) -> None:
         equal((news(net, hook), news(net, hook)), (["termEnding"], []))
         assert "Term ends: committee board" in feed(net)
 
-        net.propose("successor", "election board --term 46d --nominations 1h")
+        net.propose("successor", "election board --term 81d --nominations 1h")
         number = net.proposals["successor"]
         net.run(f"gov stand {number} --from carol")
         net.skip(0.05)

@@ -4,6 +4,7 @@ The chapters share one chain. Validator 1 keeps all blocks and the others prune.
 restored from a backup. Validator 4 is jailed, and later exceeds its archive budget.
 """
 
+import approvals
 import archive
 import committees
 import community
@@ -93,8 +94,19 @@ OVERSIGHT_CHAPTERS = (
     oversight.renew_a_lapsed_wait,
     oversight.suspend_the_board,
 )
+APPROVAL_CHAPTERS = (
+    approvals.launch,
+    approvals.report_a_funding_round,
+    approvals.report_an_election_with_an_empty_seat,
+    approvals.report_a_poll,
+    approvals.fetch_them_from_a_peer,
+)
 
 if __name__ == "__main__":
+    with DAO("version-6") as net:
+        play([committees.report_a_dissolution], net)
+    with DAO("approvals") as net:
+        play(APPROVAL_CHAPTERS, net)
     with DAO("oversight") as net:
         play(OVERSIGHT_CHAPTERS, net, long=OVERSIGHT_CHAPTERS[-2:])
     with DAO("members") as net:

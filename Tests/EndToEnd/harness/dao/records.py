@@ -20,6 +20,7 @@ def read(net: DAO, name: str, node: int) -> Json:
     record = {route: net.get(path + route, node) for route in ("", "/tally")}
     for key in ("isReceipt", "archive", "deposit"):
         record[""].pop(key, None)
+    record[""].get("election", {}).pop("restructures", None)
     if record[""]["dryRun"]:
         record["/dryrun"] = net.get(f"{path}/dryrun", node)
     record["/timeline"] = net.get(f"{path}/timeline", node)["items"]
