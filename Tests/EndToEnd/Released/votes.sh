@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# The network's clock and votes, for `store` and `check`. Source it after `sandbox`.
+# The network's genesis, clock and votes, for `store` and `check`. Source it after `sandbox`.
 
 # The nodes and the CLI follow this file.
 conditions=$work/net/conditions.json
@@ -32,4 +32,48 @@ decide() {
     id=$("$ALTHING" gov propose "$@" --from alice -q)
     "$ALTHING" gov vote "$id" yes --from @validators -q >/dev/null
     execute "$id"
+}
+
+pay_until() {
+    while [ "$("$ALTHING" node status -q)" -lt "$1" ]; do run send bob 0.1alt --from heidi; done
+}
+
+# found COMMITTEE-DELAY [GENESIS-FLAG]...: starts a network in $work/net, and enters that directory.
+# Only mainnet rules store counted stake, so this replaces the development genesis. The chain starts
+# in the past, which keeps its warped clock behind the system clock.
+found() {
+    local chain name n home
+    net create --ports "$ports"
+    cd "$work/net" || exit
+    chain=$(field chainID <genesis.json)
+    rm genesis.json validator?/genesis.json
+    set_offset $((-14 * 86400))
+    run genesis new --chain-id "$chain" --kind dev --rules mainnet \
+        --time "$(date -ud "$(offset) seconds" +%FT%TZ)" "${@:2}"
+    # `check` needs polls and small spends that outlast an upgrade vote.
+    run genesis set consensus.{blockInterval=200ms,epochLength=20} staking.warmUp=1h \
+        gov.{text,spendSmall}{Period=6h,Confirm=0s} gov.spendSmallDelay=1h \
+        gov.committeeDelay="$1" \
+        gov.{spendMedium,spendLarge,param,people,protocol}{Period=1h,Confirm=0s,Delay=1h}
+    for name in alice bob carol dave erin frank grace heidi ivan judy validator{1..4}; do
+        run genesis add-account "$name" 1000000alt
+    done
+    for n in 1 2 3 4; do
+        run genesis entry --home validator$n --keys . --operator validator$n \
+            --self-bond 100000alt --moniker validator$n \
+            --endpoint "$("$ALTHING" node config get p2p.listen --home validator$n)" \
+            --output "$work/entry$n.json"
+        run genesis add-validator "$work/entry$n.json"
+    done
+    run genesis add-committee audit --members bob,dave,erin --threshold 2 --balance 50alt
+    for home in validator?; do
+        run init --genesis genesis.json --home "$home"
+        "$ALTHING" node config set disk.keep archive --home "$home"
+        "$ALTHING" node config set snapshots.interval 100 --home "$home"
+    done
+    net up
+
+    # The opening delay ends two warm-up periods after the first epoch.
+    pay_until 21
+    hurry 7200 true
 }
