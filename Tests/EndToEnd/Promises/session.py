@@ -1,4 +1,4 @@
-"""Runs session.txt on a new chain, and keeps what the CLI, the node and a remote signer say."""
+"""Runs each session on a new chain, and keeps what the CLI, the node and a remote signer say."""
 
 import json
 from collections import Counter
@@ -34,16 +34,26 @@ class Session:
 
 
 def observe() -> Session:
-    session, results, seen = Session(), {}, Counter()
+    session = Session()
+    results = run("session-6.txt", Session(), protocol=6) | run("session.txt", session)
+    session.transcript = json.dumps(results)
+    return session
+
+
+def run(script: str, session: Session, protocol: int | None = None) -> dict[str, tuple]:
+    """Returns each command's exit code and output."""
+    results, seen = {}, Counter()
     with Cluster("promises") as cluster, ExitStack() as cleanup:
         cleanup.callback(cluster.attempt, "devnet down")
         # v1 is a quorum by itself. v2 only receives a redelegation and signs a petition.
-        node, _ = cluster.found((900_000, 1_000), kind="dev", parameters=PARAMETERS)
+        node, _ = cluster.found(
+            (900_000, 1_000), kind="dev", parameters=PARAMETERS, protocol=protocol
+        )
         cluster.start(node)
         session.openapi = fetch(f"{node.api}/v1/openapi.json")[1]
         variables = {name: new_host() for name in ("unused", "signer_host", "signer_monitor")}
         variables["devnet_ports"] = str(lease_block())
-        for line in Path(__file__).with_name("session.txt").read_text().splitlines():
+        for line in Path(__file__).with_name(script).read_text().splitlines():
             command, _, file = Template(line).safe_substitute(variables).partition(" > ")
             match command.split(maxsplit=2):
                 case [] | ["#", *_]:
@@ -55,6 +65,8 @@ def observe() -> Session:
                     session.metrics += fetch(f"{node.api}/metrics")[1]
                 case ["scrape", "signer"]:
                     session.metrics += scrape_signer(cluster, variables["signer_monitor"])
+                case ["write", name, rows]:
+                    (cluster.directory / name).write_text("\n".join(rows.split()))
                 case ["+", *_]:
                     output = cluster.output(command[1:])
                     if file:
@@ -69,8 +81,7 @@ def observe() -> Session:
                     seen[line] += 1
                     name = line + f" ({seen[line]})" * (seen[line] > 1)
                     results[name] = result.returncode, result.stdout, result.stderr
-    session.transcript = json.dumps(results)
-    return session
+    return results
 
 
 def scrape_signer(cluster: Cluster, monitor: str) -> str:
