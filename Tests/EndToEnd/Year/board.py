@@ -78,20 +78,23 @@ def hold_election(
     )
     web.elect(net, number, [name.title() for name in winners], *map(statement, CANDIDATES))
     addresses = {net.address(name) for name in winners}
-    shares = net.get(f"gov/proposals/{number}/votes/{net.web_member}")["ballot"]["allocation"]
-    equal({each["candidate"]: each["weight"] for each in shares}, dict.fromkeys(addresses, 2_000))
+    candidates = net.get(f"gov/proposals/{number}")["election"]["candidates"]
+    ballot = net.get(f"gov/proposals/{number}/votes/{net.web_member}")["ballot"]
+    equal({candidates[index]["account"] for index in ballot["approved"]}, addresses)
+    cast = net.items(f"gov/proposals/{number}/votes", PRUNED)
+    for index, candidate in enumerate(candidates):
+        recount = sum(int(each["power"]) for each in cast if index in each["approved"])
+        equal(int(candidate["votes"]), recount)
 
-    equal(net.get(f"gov/proposals/{number}")["election"]["ratification"]["required"], False)
     conclude(number)
     equal(net.proposal(election)["status"], "executed")
     net.run(f"gov claim {number} --from dave")
     seated = net.get(f"committees/{net.address('board')}")["members"]
     equal({member["account"] for member in seated}, addresses)
-    web.read(net, number, "The winners were seated", "Candidates: 9")
+    web.read(net, number, "The winners were seated", "5 of 5 seats filled", "Below the line")
     phones.claim_deposit(net, net.phones["ada"])
     for name in CANDIDATES[1:]:
-        refund = DEPOSIT if name in (*winners, runner_up) else DEPOSIT * 4 // 5
-        equal((name, net.payout(f"gov claim {number}", name)), (name, refund * ALT))
+        equal((name, net.payout(f"gov claim {number}", name)), (name, DEPOSIT * ALT))
 
 
 def open_motion(net: Community, command: str) -> int:
@@ -190,8 +193,7 @@ def elect_five_of_nine(net: Community) -> None:
     net.phones = {name: phones.set_up(net, seed(name)) for name in PHONE_OWNERS}
     nominate(net, "first board", CANDIDATES[1:], term="120d")
     phones.stand(net, net.phones["ada"], {"Display name": "Ada", "Statement": statement("ada")})
-    # An election's timelock is as long as a motion's wait.
-    hold_election(net, "first board", FIRST_BOARD, "freya", lambda _: net.run("devnet warp 10d8h"))
+    hold_election(net, "first board", FIRST_BOARD, "freya", lambda _: net.run("devnet warp 9d8h"))
 
 
 def fund_the_board(net: Community) -> None:
@@ -254,7 +256,7 @@ def run_routine_payrolls(net: Community) -> None:
 
 
 def replace_two_members(net: Community) -> None:
-    """The election is regular, but holders demand a ratification. The old board keeps paying."""
+    """Holders reopen the vote, which confirms its winners. The old board keeps paying."""
     invoice = f"stream pay {net.stream('board budget')} emil"
 
     def conclude(election: int) -> None:
@@ -264,14 +266,12 @@ def replace_two_members(net: Community) -> None:
         await_objections(net, invoices[-1])
         equal([e["motion"] for e in execute_due(net) if e["type"] == "motionEnded"], invoices)
         net.run("devnet warp 4d8h")
-        web.demand_ratification(net, election)
+        web.petition_to_reopen(net, election)
         net.run(f"gov petition reopen {election} --from validator4")
-        net.run("devnet warp 3d")
-        number = net.get(f"gov/proposals/{election}")["election"]["ratification"]["proposal"]
-        web.vote_yes(net, number)
-        net.run(f"gov vote {number} yes --from validator1,validator2")
-        net.run(f"gov vote {number} no --from validator4")
-        net.run("devnet warp 7d")
+        equal(net.proposal("second board")["status"], "voting")
+        net.run(f"gov vote {election} no --from validator4")
+        # The reopened vote takes seven days, and so postpones the end of the timelock.
+        net.run("devnet warp 7d1h")
         equal(net.proposal("second board")["status"], "queued")
         leftover = open_motion(net, f"{invoice} 50alt")
         approve(net, leftover, "bjorn cleo emil")

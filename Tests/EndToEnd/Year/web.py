@@ -131,20 +131,20 @@ def claim_deposit(net: Community, proposal: int) -> None:
         sign(browser, f"proposal {proposal}", "Claimed")
 
 
-def demand_ratification(net: Community, election: int) -> None:
+def petition_to_reopen(net: Community, election: int) -> None:
     with visit(net, f"proposals/{election}") as browser:
-        browser.press("Demand a ratification")
-        sign(browser, "only if a Yes/No vote on them passes", "Petition signed")
+        browser.press("Petition to reopen the vote")
+        sign(browser, "Only your own stake counts", "Petition signed")
 
 
 def elect(net: Community, proposal: int, names: list[str], *texts: str) -> None:
     with visit(net, f"proposals/{proposal}") as browser:
-        see(browser, "Projected winner", *texts)
+        see(browser, "Projected winner", "5 of 5 seats filled", *texts)
         for name in names:
             browser.fill(f"“{name}”", " ")
-        see(browser, "the election would pass")
+        see(browser, f"You have ticked {len(names)} of 9")
         browser.press("Review vote")
-        sign(browser, "Vote for candidates", "Vote recorded")
+        sign(browser, f"Vote for {len(names)} candidates", "Vote recorded")
 
 
 def delegate_votes(net: Community, name: str, statement: str, voted_on: str) -> None:
