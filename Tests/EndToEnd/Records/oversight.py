@@ -16,7 +16,7 @@ PAYROLL = "send --csv wages.csv --memo May --as board --from alice"
 WAGES = {"erin": 30, "frank": 20}
 
 
-def launch(net: DAO) -> None:
+def launch(net: DAO, protocol: int | None = None) -> None:
     net.default_node = ARCHIVE
     net.up(
         "gov.committeeDelay=3d",
@@ -24,6 +24,7 @@ def launch(net: DAO) -> None:
         "gov.peopleDelay=1s",
         "gov.spendSmallPeriod=7d",
         "gov.spendSmallDelay=1s",
+        protocol=protocol,
     )
     # Only together do they have 3 % of the voting power.
     stake = int(net.get("staking")["bonded"]) // 50 // ALT
@@ -182,7 +183,16 @@ def pay_a_held_payroll_once(net: DAO) -> None:
     equal({name: (funds(net, name) - before[name]) / ALT for name in WAGES}, WAGES)
 
 
+def expire_after_the_window(net: DAO) -> None:
+    before, number = funds(net), approve(net, "erin 8alt")["id"]
+    net.skip(6.1)
+    equal(net.get(f"motions/{number}")["status"], "expired")
+    equal((execute_due(net), funds(net)), ([], before))
+
+
 def renew_a_lapsed_wait(net: DAO) -> None:
+    """Until protocol version 6, a motion outlives its wait. This needs a new chain."""
+    launch(net, protocol=6)
     number = approve(net, "erin 8alt")["id"]
     net.skip(6.1)
     warning = notes(net, "committee execute-due board --from bob")

@@ -91,7 +91,7 @@ OVERSIGHT_CHAPTERS = (
     oversight.group_routine_payments,
     oversight.pay_a_held_payroll_once,
     oversight.unite_the_objectors_to_a_replaced_motion,
-    oversight.renew_a_lapsed_wait,
+    oversight.expire_after_the_window,
     oversight.suspend_the_board,
 )
 APPROVAL_CHAPTERS = (
@@ -109,6 +109,8 @@ if __name__ == "__main__":
         play(APPROVAL_CHAPTERS, net)
     with DAO("oversight") as net:
         play(OVERSIGHT_CHAPTERS, net, long=OVERSIGHT_CHAPTERS[-2:])
+    with DAO("lapse") as net:
+        play([oversight.renew_a_lapsed_wait], net, long={oversight.renew_a_lapsed_wait})
     with DAO("members") as net:
         play(MEMBER_CHAPTERS, net, long={committees.report_an_election_and_its_term})
     with DAO("records") as net:
