@@ -5,7 +5,8 @@ import Testing
 
 /// The records of approval votes. `GoldenActionVectors` has their actions.
 @Suite struct GoldenApprovalTests {
-    private let (one, two) = ("0100000000000000", "0200000000000000")
+    private let one = "0100000000000000"
+    private let two = "0200000000000000"
 
     private func expect<Value: CanonicalCodable & Equatable>(_ value: Value, endsWith hex: String)
         throws

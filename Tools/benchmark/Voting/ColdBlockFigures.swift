@@ -114,10 +114,10 @@ struct ColdBlockFigures {
             }
             return [.representation(RepresentationAction(group: .general, representatives: list))]
         }
-        let approval: [(String, Actions)] =
-            chain.approval.map { cast in
-                [("ballot with 32 ticks", { _ in [.community(.castApproval(cast))] })]
-            } ?? []
+        var approval: [(String, Actions)] = []
+        if let cast = chain.approval {
+            approval.append(("ballot with 32 ticks", { _ in [.community(.castApproval(cast))] }))
+        }
         return approval + [
             ("ballot", { _ in [.castBallot(ballot)] }),
             ("ranked ballot", { _ in [.community(.castRanking(ranking))] }),

@@ -11,8 +11,7 @@ extension GovernanceCommand {
             abstract: "Petition to reopen or cancel a passed proposal during its timelock.",
             discussion: """
                 A tenth of all stake reopens the vote, once; a third cancels the proposal. After a \
-                second call less may be enough: `gov show` lists what each petition needs. In an \
-                election, 3% of the stake signs `reopen` to demand a yes/no vote on the winners.
+                second call less may be enough: `gov show` lists what each petition needs.
 
                 Examples:
                   althing gov petition reopen 1 --from alice

@@ -16,7 +16,7 @@ struct CommentThread: Encodable {
         }
         let votes = reasons.map { ballot in
             let answer = RepresentationText(chain: view.chain, names: view.names).answer(
-                ballot, proposal.labels)
+                ballot, proposal.ballotLabels)
             let heading =
                 "\(view.names.long(ballot.voter.text)) voted \(answer) with "
                 + view.chain.text(ballot.power)
