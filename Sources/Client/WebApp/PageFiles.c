@@ -140,6 +140,9 @@ static const struct PageFile files[] = {
     {"js/components/activity.js", (const unsigned char[]){
 #embed "www/js/components/activity.js" suffix(, 0)
     }},
+    {"js/components/ballot-forms.js", (const unsigned char[]){
+#embed "www/js/components/ballot-forms.js" suffix(, 0)
+    }},
     {"js/components/budget-choice.js", (const unsigned char[]){
 #embed "www/js/components/budget-choice.js" suffix(, 0)
     }},
@@ -160,6 +163,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/costs.js", (const unsigned char[]){
 #embed "www/js/components/costs.js" suffix(, 0)
+    }},
+    {"js/components/cumulative.js", (const unsigned char[]){
+#embed "www/js/components/cumulative.js" suffix(, 0)
     }},
     {"js/components/details.js", (const unsigned char[]){
 #embed "www/js/components/details.js" suffix(, 0)
@@ -229,9 +235,6 @@ static const struct PageFile files[] = {
     }},
     {"js/components/proposals.js", (const unsigned char[]){
 #embed "www/js/components/proposals.js" suffix(, 0)
-    }},
-    {"js/components/ranking-form.js", (const unsigned char[]){
-#embed "www/js/components/ranking-form.js" suffix(, 0)
     }},
     {"js/components/recipients.js", (const unsigned char[]){
 #embed "www/js/components/recipients.js" suffix(, 0)
@@ -334,9 +337,6 @@ static const struct PageFile files[] = {
     }},
     {"js/model/governance/draft.js", (const unsigned char[]){
 #embed "www/js/model/governance/draft.js" suffix(, 0)
-    }},
-    {"js/model/governance/election.js", (const unsigned char[]){
-#embed "www/js/model/governance/election.js" suffix(, 0)
     }},
     {"js/model/governance/governance.js", (const unsigned char[]){
 #embed "www/js/model/governance/governance.js" suffix(, 0)

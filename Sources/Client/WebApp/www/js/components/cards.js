@@ -1,7 +1,7 @@
 // Decisions in lists: proposals with their state, deadline and tally, and waiting motions.
 
 import { countElection, hasPart, rankedResult } from '../client/index.js';
-import { canCastBallot, expectsSecondCall } from '../model/governance/governance.js';
+import { canCastBallot, expectsSecondCall, roundOf } from '../model/governance/governance.js';
 import { verdict } from '../model/governance/tally.js';
 import { chain, electedNames } from '../model/session.js';
 import { date, left, part } from '../model/text/format.js';
@@ -23,6 +23,7 @@ import {
   whoAt,
 } from './parts.js';
 import {
+  approvalSummary,
   hiddenMotionsNotice,
   leaderText,
   mine,
@@ -44,7 +45,17 @@ import { objectionLink } from './waiting.js';
 /** @typedef {Record<string, any>} Fields */
 
 /**
- * Every candidate's share, with the projected winners first.
+ * How much of the seats, the budget or the poll's places each projected winner takes.
+ * @param {Fields} proposal
+ */
+function capacityBar(proposal) {
+  const { winners, capacity } = proposal.tally.approval;
+  const bids = roundOf(proposal)?.bids;
+  return bar([...winners].map((index) => ['seat yes', part(bids?.[index].amount ?? 1, capacity)]));
+}
+
+/**
+ * Every candidate's share in a cumulative election, with the projected winners first.
  * @param {Fields} proposal
  */
 function candidateBar(proposal) {
@@ -83,6 +94,10 @@ function standing(proposal) {
   const state = isUnopposed
     ? badge(sure(proposal, 'Passes unless opposed'), 'care')
     : badge(sure(proposal, brief), failing ? '' : 'yes');
+  if (tally.approval) {
+    const summary = ['So far, ', approvalSummary(proposal)];
+    return { state, failing, chart: capacityBar(proposal), summary };
+  }
   if (election) {
     const summary = `${election.seats} of ${election.candidates.length} win`;
     return { state, failing, chart: candidateBar(proposal), summary };

@@ -146,10 +146,7 @@ function commentEntry(post, page) {
 /** @type {(post: Post, page: Fields) => unknown} */
 function reasonEntry(post, page) {
   const ballot = post.entry;
-  const vote = [
-    answered({ ...ballot, options: page.data.proposal.options }),
-    ` with ${chain.staked(ballot.power)}`,
-  ];
+  const vote = [answered(ballot, page.data.proposal), ` with ${chain.staked(ballot.power)}`];
   return html`<p class="small soft" id="${post.id}" tabindex="-1">${who(ballot.voter)} voted
     ${sure(ballot, vote)}</p>${plainText(ballot.reason)}${muteButton(post, page, 'this reason')}`;
 }

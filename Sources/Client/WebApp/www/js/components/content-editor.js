@@ -36,6 +36,9 @@ const actionTypes = ({ all }) =>
     (/** @type {Fields} */ kind) => kind.action && kind.kind !== 'election' && isDraftable(kind),
   );
 
+/** These cannot be an option of a ranked vote. */
+const UNRANKED_KINDS = ['charter', 'poll', 'round'];
+
 /** @param {unknown[]} entries */
 const countOf = (entries) => entries.filter(Boolean).length;
 
@@ -192,8 +195,7 @@ export function optionEditor(form, data) {
   const count = countOf(options);
   const list = {
     noun: 'action',
-    // A charter amendment cannot be an option of a ranked vote.
-    types: actionTypes(data).filter(({ kind }) => kind !== 'charter' || count === 1),
+    types: actionTypes(data).filter(({ kind }) => count === 1 || !UNRANKED_KINDS.includes(kind)),
     isFull: countOf(options.flat()) >= data.kinds.draft.actionsMax,
   };
   const groups = options.map((entries, index) => {

@@ -1,17 +1,18 @@
 // What the actions of a transaction ask for, in words that come from its bytes alone.
 
-import { FOLLOW_UP_FEE_MULTIPLE, compacted, contentHash, fileText, isRanked, isSameSet,
-  rankingProblem, toBase64, utf8 } from '../client/index.js';
+import { FOLLOW_UP_FEE_MULTIPLE, candidatesHash, compacted, contentHash, fileText, isRanked,
+  isSameSet, rankingProblem, toBase64, utf8 } from '../client/index.js';
 import { exactDuration, inUnits } from '../model/text/format.js';
 import { get, list, pageProblem } from '../model/node.js';
 import { accounts, book, chain, resembles } from '../model/session.js';
+import { approvalProblem } from '../model/governance/governance.js';
 import { answerText } from '../model/governance/tally.js';
 import { proposalText } from './markdown.js';
-import { optionCards, rankingRows } from './options.js';
+import { approvalRows, optionCards, rankingRows } from './options.js';
 import { caution, inFull, mono, paragraph, paragraphs, plainText, rankingText, untranslated,
   userText } from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
-import { afterRebonding, amountOf, effects, fill, particulars, profileFields, topics,
+import { afterRebonding, amountOf, effects, fill, particulars, profileFields, series, topics,
   whileUnbonding } from './say.js';
 
 const sum = ({ amount, asset }) => (amount === 'all' ? 'all' : amountOf(amount, asset));
@@ -34,16 +35,29 @@ function proposal(action) {
 const isValid = (ranks, optionCount) =>
   !rankingProblem(ranks, optionCount) && `${compacted(ranks)}` === `${ranks}`;
 
+/** @type {(action: Record<string, any>, found: Record<string, any>) => Promise<boolean>} */
+const fitsApproval = async ({ approved, candidatesHash: signed }, found) =>
+  !approvalProblem(found, approved)
+  && (found.election ? await candidatesHash(found.election.candidates) === signed : !signed);
+
 /**
- * A ranking holds no labels, so they come from the proposal if its content has the signed hash.
+ * A ballot holds no labels, so they come from the proposal if its content has the signed hash.
  * @param {Record<string, any>} action
  */
-export async function labelledRanking({ type, proposal: id, contentHash: signed, ranks }) {
-  if (type !== 'castRanking') return [];
+export async function labelledBallot(action) {
+  const { type, proposal: id, contentHash: signed, ranks, approved } = action;
+  if (type !== 'castRanking' && type !== 'castApproval') return [];
   const found = await get(`gov/proposals/${id}`)
     .then(async (each) => await contentHash(each) === signed && each).catch(() => null);
-  return found && isValid(ranks, found.options?.length) ? rankingRows(ranks, found)
-    : [['Options', caution('care', `Cannot match this ranking to the options of proposal ${id}.`)]];
+  if (found && ranks && isValid(ranks, found.options?.length)) return rankingRows(ranks, found);
+  if (found && approved && await fitsApproval(action, found)) {
+    // No hash covers a candidate's profile, so the name comes from the address.
+    const candidates = found.election?.candidates.map(({ account }) => ({ account }));
+    return approvalRows(approved, { ...found, election: candidates && { candidates } });
+  }
+  const noun = ranks ? 'ranking' : 'ballot';
+  return [['Options',
+    caution('care', `Cannot match this ${noun} to the options of proposal ${id}.`)]];
 }
 
 const authority = (name, remark) => ({ signers, guardians }) =>
@@ -84,6 +98,10 @@ const words = {
   castRanking: ({ ranks, ...each }) => [['Votes', [
     isValid(ranks, ranks.length - 1) ? rankingText(ranks) : `with the invalid ranks ${ranks}`,
     fill(' on {proposal}', each)], each.reason && userText(each.reason)]],
+  castApproval: ({ approved, ...each }) => [['Votes', [
+    `for ${each.candidatesHash ? 'candidate' : 'option'}${approved.length === 1 ? '' : 's'} `,
+    series(approved.map((index) => index + 1)), fill(' of {proposal}, and against any other', each),
+  ], each.reason && userText(each.reason)]],
   addDeposit: 'Deposits {amount} for {proposal}',
   castBallot: (each) => [['Votes',
     [untranslated(answerText(each.weights)), fill(' on {proposal}', each)],
@@ -159,8 +177,8 @@ const words = {
   rejectMotion: 'Rejects {motion}',
   executeMotion: 'Executes {motion}',
   withdrawMotion: 'Withdraws {motion}',
-  stand: `Stands for election in {proposal}, with a total deposit of {deposit}. A candidate below
-    the minimum share of the votes can lose a fifth of it.`,
+  stand: `Stands for election in {proposal}, with a total deposit of {deposit}. A candidate can
+    lose up to a fifth of it.`,
   withdrawCandidacy: 'Withdraws its candidacy in {proposal}',
   castAllocation: (each) => [['Votes', [fill('in the election of {proposal} for:', each),
     paragraphs(each.shares.map(({ candidate, weight }) =>
@@ -199,7 +217,7 @@ const recipientsIn = (actions) => actions
   .filter((each) => each && !['openMotion', 'redelegate'].includes(each.type))
   .flatMap((each) => [
     each.to, each.recipient, each.manager, each.reviewer, each.payments?.length && each.contract,
-    ...recipientsIn([each.actions, each.options, each.payments, each.supply]
+    ...recipientsIn([each.actions, each.options, each.bids, each.payments, each.supply]
       .filter(Array.isArray).flat()),
   ]).filter((address) => typeof address === 'string');
 

@@ -74,9 +74,9 @@ async function showPreview({ target }) {
 
 /**
  * The file input and the pickers have no name, which keeps them out of a form's saved draft.
- * @type {(hint: string, required: boolean) => unknown}
+ * @type {(hint: string, required: boolean, keepsRepeats?: boolean) => unknown}
  */
-export const listFields = (hint, required) => [
+export const listFields = (hint, required, keepsRepeats) => [
   html`<div class="field"><label for="list">CSV file</label>
     <input id="list" type="file" ?required="${required}" aria-describedby="list-more"
       @change="${showPreview}">
@@ -104,15 +104,16 @@ export const listFields = (hint, required) => [
         ],
         '',
       ),
-      select(
-        'sumDuplicates',
-        'Repeated accounts',
-        [
-          ['', 'Reject'],
-          ['yes', 'Add up'],
-        ],
-        '',
-      ),
+      !keepsRepeats &&
+        select(
+          'sumDuplicates',
+          'Repeated accounts',
+          [
+            ['', 'Reject'],
+            ['yes', 'Add up'],
+          ],
+          '',
+        ),
       field({
         name: 'ignored',
         label: 'Columns to ignore',
@@ -134,7 +135,7 @@ export async function chosenList(form, sender) {
     chosen: Object.fromEntries(picked.map((role) => [role, Number(form[`${role}Column`].value)])),
     decimalMark: form.decimalMark.value,
     round: Boolean(form.round.value),
-    sumDuplicates: Boolean(form.sumDuplicates.value),
+    sumDuplicates: Boolean(form.sumDuplicates?.value),
     ignored: String(form.ignored.value).split(',').map(trimInvisible).filter(Boolean),
   });
   if (!sender || list.table.undecided.length) return list;

@@ -11,7 +11,7 @@ import { chain } from '../model/session.js';
 import { splitStorageCosts, withStreamKind } from './costs.js';
 import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { allFields } from './details.js';
-import { intents, labelledRanking, likenesses, lookalikeProblem, paymentsIn } from './intents.js';
+import { intents, labelledBallot, likenesses, lookalikeProblem, paymentsIn } from './intents.js';
 import { largestPayments, rowView } from './list-review.js';
 import {
   bold,
@@ -191,13 +191,13 @@ export async function describeEnded(content) {
 export async function reviewMotion(content, executor) {
   const { id, committee, actions } = content;
   const decisions = actions.flatMap((each) => each.actions ?? []);
-  const [run, contracts, alike, rankings, rosters] = await Promise.all([
+  const [run, contracts, alike, ballots, rosters] = await Promise.all([
     id
       ? get(`motions/${id}/dry-run`, { executor, ...afterWait(content) })
       : simulateMotion(content, String(executor)),
     contractWarning([...paymentsIn(actions), ...decisions]),
     likenesses(committee, actions),
-    Promise.all(actions.map(labelledRanking)),
+    Promise.all(actions.map(labelledBallot)),
     // Anyone can send a file that opens a motion, even in a committee that does not exist.
     rosterRows(content).catch(() => []),
     learnNames(actions),
@@ -224,7 +224,7 @@ export async function reviewMotion(content, executor) {
       total,
       ...(id ? sentences : []),
       ...rosters,
-      ...rankings.flat(),
+      ...ballots.flat(),
       ...alike,
       depositRow(run, content),
       deadlineRow(run),

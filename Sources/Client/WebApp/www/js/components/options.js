@@ -1,7 +1,21 @@
-// The options of a ranked proposal, wherever it is read, signed or voted on.
+// The options of a ranked or approval vote, wherever they are read, signed or voted on.
 
 import { isRanked, optionsOf, rankGroups, winnerOf } from '../client/index.js';
 import {
+  candidateIdentity,
+  choiceCount,
+  choicesOf,
+  isLive,
+  roundOf,
+} from '../model/governance/governance.js';
+import { nodeText } from '../model/light/seal.js';
+import { html } from './dom.js';
+import {
+  accountTag,
+  inFull,
+  mono,
+  profileStatement,
+  prose,
   bold,
   caution,
   icon,
@@ -12,7 +26,7 @@ import {
   userText,
   who,
 } from './parts.js';
-import { effects, particulars, series } from './say.js';
+import { amountOf, bidPeriod, effects, particulars, series } from './say.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -96,5 +110,109 @@ export function rankingRows(ranks, proposal, withActions) {
   return [
     ['You accept', shown(groups.slice(0, none))],
     ['You reject', shown(groups.slice(none + 1))],
+  ];
+}
+
+// MARK: Approval votes
+
+/** @type {(proposal: Fields, addresses: string[]) => unknown} */
+export const candidateNames = (proposal, addresses) =>
+  series(addresses.map((each) => accountTag(candidateIdentity(proposal, each), null)));
+
+/**
+ * A candidate, or a numbered label. A receipt without its archive has no labels.
+ * @type {(proposal: Fields, index: number) => unknown}
+ */
+export function choiceName(proposal, index) {
+  const { account, label } = choicesOf(proposal)?.[index] ?? {};
+  if (account) return candidateNames(proposal, [account]);
+  return label ? html`<span>${index + 1}. ${prose(label)}</span>` : `Option ${index + 1}`;
+}
+
+/**
+ * What a bid asks for; nothing for any other option.
+ * @type {(proposal: Fields, index: number, named?: (address: string) => unknown) => unknown}
+ */
+export function bidText(proposal, index, named = who) {
+  const { asset, bids } = roundOf(proposal) ?? {};
+  const bid = bids?.[index];
+  return bid && [bold(amountOf(bid.amount, asset)), bidPeriod(bid), ' to ', named(bid.recipient)];
+}
+
+/**
+ * Folded to its first line, so that a long statement gains no space over the others.
+ * @param {Fields} candidate
+ */
+export function statementOf({ profile = {} }) {
+  const statement = profileStatement(profile);
+  return (
+    statement &&
+    html`<details class="statement"><summary><span>Statement</span>
+      <bdi aria-hidden="true">${profile.statement}</bdi></summary>
+      <blockquote class="said">${statement}</blockquote></details>`
+  );
+}
+
+/**
+ * What the dry runs of a round's bids found. The winners are paid together or not at all.
+ * @param {Fields} proposal
+ * @param {number[]} [indexes] by default, the bids that can still be paid
+ */
+export function bidWarnings(proposal, indexes) {
+  const round = roundOf(proposal);
+  if (!round || !isLive(proposal)) return null;
+  /** @type {number[]} */
+  const payable = proposal.status === 'queued' ? proposal.winners : [...round.bids.keys()];
+  const runs = (indexes ?? payable).map((index) => ({
+    name: [`${index + 1}. `, userText(round.bids[index].label)],
+    ...proposal.optionDryRuns?.[index],
+  }));
+  const failed = runs.filter(({ error, falseGuard }) => error ?? falseGuard);
+  const unused = runs.filter(({ unknownRecipients }) => unknownRecipients?.length);
+  /** @param {Fields} run */
+  const failure = ({ name, error, falseGuard }) => [
+    name,
+    `: ${nodeText((error ?? falseGuard).message)}`,
+  ];
+  return [
+    failed.length > 0 &&
+      caution(
+        'care',
+        `The dry run failed for ${choiceCount(proposal, failed.length)}.`,
+        'If a winning bid cannot be paid, no bid is.',
+        paragraphs(failed.map(failure)),
+      ),
+    unused.length > 0 &&
+      caution(
+        'care',
+        'Check the addresses of these bids, which have never been used.',
+        series(unused.map(({ name }) => name)),
+      ),
+  ];
+}
+
+/**
+ * Review rows that name what a valid approval ballot ticks.
+ * @type {(approved: number[], proposal: Fields) => unknown[][]}
+ */
+export function approvalRows(approved, proposal) {
+  const choices = choicesOf(proposal) ?? [];
+  /** @param {number} index */
+  const line = (index) => {
+    const { account, label } = choices[index];
+    if (!account) {
+      const bid = bidText(proposal, index, inFull);
+      return [`${index + 1}. `, userText(label), bid && [': ', bid]];
+    }
+    const isImitated = candidateIdentity(proposal, account).warning;
+    return [choiceName(proposal, index), isImitated && [' ', mono(account)]];
+  };
+  const rest = choices.length - approved.length;
+  return [
+    [
+      'You accept',
+      approved.map((index) => paragraph(line(index), 'small')),
+      rest > 0 && `This counts as No on the other ${choiceCount(proposal, rest)}.`,
+    ],
   ];
 }

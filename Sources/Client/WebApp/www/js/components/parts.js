@@ -1,10 +1,11 @@
 // Parts that pages have in common.
 
-import { rankGroups, short, sleep } from '../client/index.js';
+import { addressBytes, rankGroups, short, sleep } from '../client/index.js';
 import { nodeText } from '../model/light/seal.js';
 import { date, moment } from '../model/text/format.js';
 import { labelOf } from '../model/text/labels.js';
 import { accounts, identityOf, isMine, lookalikes, me, membershipIn } from '../model/session.js';
+import { choicesOf } from '../model/governance/governance.js';
 import { answerText, mainAnswer } from '../model/governance/tally.js';
 import { html, live } from './dom.js';
 
@@ -418,9 +419,22 @@ export function rankingText(ranks, options) {
     [place > 0 && ' > ', group.map((index, tie) => [tie > 0 && ' = ', name(index)])]);
 }
 
-/** @param {Record<string, any>} ballot with its proposal's `options`, if it is a ranking */
-export function answered({ weights, ranks, options, allocation }) {
-  if (ranks) return bold(rankingText(ranks, options));
+/**
+ * A ballot in an account's list has its proposal's `options` or `labels`, where an election's
+ * labels are addresses.
+ * @type {(ballot: Record<string, any>, proposal?: Record<string, any>) => unknown}
+ */
+export function answered(ballot, proposal) {
+  const { weights, ranks, allocation, approved, labels } = ballot;
+  if (ranks) return bold(rankingText(ranks, (proposal ?? ballot).options));
+  if (approved) {
+    const isElection = labels?.every((each) => addressBytes(each));
+    const choices = proposal ? choicesOf(proposal)
+      : labels?.map((text) => (isElection ? { account: text } : { label: text }));
+    const name = ({ account, label }) => (account ? who(account) : userText(label));
+    return [bold('for '), approved.map((index, at) =>
+      [at > 0 && ', ', choices?.[index] ? name(choices[index]) : `option ${index + 1}`])];
+  }
   return allocation?.map(({ candidate, weight }, index) =>
     [index > 0 && ', ', bold(`${weight / 100}%`), ' for ', who(candidate)])
     ?? html`<b class="${mainAnswer(weights)}" translate="no">${answerText(weights)}</b>`;

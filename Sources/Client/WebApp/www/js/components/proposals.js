@@ -5,9 +5,9 @@ import { hasOversight, hasPart, hasRule, isRanked, rankedResult, winnerOf }
 import { chainNow } from '../model/clock.js';
 import { capital, date, duration, exact, grouped, left, part, ratioPercent }
   from '../model/text/format.js';
-import { canCastBallot, expectsSecondCall, hasVacancyFilledBy, isCharterPoll, isLive,
-  isRatification, isSeating, isSuspension, needsRatification, outflowWaitEnd, petitionNeeded,
-  seatsOf } from '../model/governance/governance.js';
+import { approvalPollOf, canCastBallot, choiceCount, expectsSecondCall, hasVacancyFilledBy,
+  isCharterPoll, isLive, isRatification, isSeating, isSuspension, needsRatification, outflowWaitEnd,
+  petitionNeeded, roundOf, seatsOf } from '../model/governance/governance.js';
 import { shownUnit } from '../model/light/seal.js';
 import { get, list } from '../model/node.js';
 import { accounts, chain, me } from '../model/session.js';
@@ -42,7 +42,7 @@ export const phases = {
  * @param {Record<string, any>} proposal
  */
 export const isPoll = (proposal) => (hasPart(proposal, 'text')
-  ? isCharterPoll(proposal)
+  ? isCharterPoll(proposal) || Boolean(approvalPollOf(proposal))
     || !(proposal.options?.[winnerOf(proposal)]?.actionCount ?? proposal.actions.length)
   : proposal.track === 'text');
 
@@ -78,8 +78,8 @@ export const titled = (proposal, tone = 'quiet') =>
   link(`proposals/${proposal.id}`, prose(titleOf(proposal)), tone);
 
 const TREASURY_ACTIONS =
-  ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting', 'createContract', 'callContract',
-    'migrateContract', 'setKeeper'];
+  ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting', 'fundingRound', 'createContract',
+    'callContract', 'migrateContract', 'setKeeper'];
 
 /** @param {{type: string, name?: string}} action */
 const concernsTreasury = ({ type, name }) =>
@@ -289,20 +289,21 @@ export const voteLinks = (page, answers, first) => paragraph([first, answers
 export function mine(proposal) {
   const { mine: weight, options, election } = proposal;
   if (!weight || !me) return '';
-  const text = (weights, ranks) =>
+  const text = (weights, { ranks, approved }) =>
     (ranks ? surePower(proposal, rankingText(ranks, options), weight)
+      : approved ? `for ${choiceCount(proposal, approved.length)}`
       : election && weights.yes ? 'for candidates' : untranslated(answerText(weights)));
   const [voter, has] = accounts.length > 1 || me.member
     ? [[me.member && 'Committee ', bdi(me.name)], 'has'] : ['You', 'have'];
-  if (weight.ballot) return [voter, ' voted ', text(weight.ballot.weights, weight.ballot.ranks)];
+  if (weight.ballot) return [voter, ' voted ', text(weight.ballot.weights, weight.ballot)];
   if (!canCastBallot(weight)) {
     return [voter, exclusionText(weight) ? ` ${has} no eligible stake`
       : ' had no voting power when it opened'];
   }
   const cast = weight.lent.filter(({ votes }) => votes);
-  return cast.length ? [series(cast.map(({ representative, votes, ranks }) =>
-    [who(representative), ' voted ', text(votes, ranks)])),
-  election ? ' on your behalf' : ' for you']
+  return cast.length ? [series(cast.map((each) =>
+    [who(each.representative), ' voted ', text(each.votes, each)])),
+  election || proposal.tally?.approval ? ' on your behalf' : ' for you']
     : [voter, ` ${has} not voted`];
 }
 
@@ -347,6 +348,19 @@ export function leaderText(proposal) {
     : tally.ranked.leader];
   return leader ? [userText(leader.label), ` is leading${tally.tie ? ' by the tie-break' : ''}.`]
     : 'No option qualifies yet.';
+}
+
+/**
+ * The seats that an approval vote fills, or what it leaves of its budget.
+ * @param {Fields} proposal
+ */
+export function approvalSummary(proposal) {
+  const { votes, winners, capacity, used } = proposal.tally.approval;
+  if (proposal.election) return `${winners.length} of ${capacity} seats filled`;
+  const count = `${winners.length} of ${choiceCount(proposal, votes.length)}`;
+  const round = roundOf(proposal);
+  if (!round) return `${count} chosen`;
+  return [`${count} funded, `, amountOf(BigInt(capacity) - BigInt(used), round.asset), ' left'];
 }
 
 /**

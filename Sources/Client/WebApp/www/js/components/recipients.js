@@ -8,7 +8,7 @@ import { caution, inFull, paragraphs } from './parts.js';
 const ACCOUNT_QUERIES_MAX = 8;
 const CONTRACTS_MAX = 1_000;
 
-/** @typedef {{recipient?: string, payments?: Payee[], supply?: Payee[]}} Payee */
+/** @typedef {{recipient?: string, payments?: Payee[], supply?: Payee[], bids?: Payee[]}} Payee */
 
 /**
  * @param {string[]} addresses
@@ -28,7 +28,7 @@ async function findContracts(addresses) {
 /** @param {Payee[]} decisions */
 export async function contractWarning(decisions) {
   const recipients = decisions
-    .flatMap((decision) => decision.payments ?? decision.supply ?? decision)
+    .flatMap((decision) => decision.payments ?? decision.supply ?? decision.bids ?? decision)
     .flatMap(({ recipient }) => recipient ?? []);
   const { contracts, isComplete } = await findContracts([...new Set(recipients)]).catch(() => ({
     contracts: [],

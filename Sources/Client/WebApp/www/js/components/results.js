@@ -1,7 +1,7 @@
-// A vote's results: the Yes/No bar, the thresholds, ties, and a ranked vote's options.
+// A vote's results: the Yes/No bar, thresholds, ties, and a ranked or approval vote's options.
 
 import { hasPart, isRanked, rankedResult, rankedTie, winnerOf } from '../client/index.js';
-import { isLive } from '../model/governance/governance.js';
+import { choiceNoun, choicesOf, isLive, roundOf } from '../model/governance/governance.js';
 import {
   SIDES,
   firstPreferences,
@@ -11,7 +11,7 @@ import {
 } from '../model/governance/tally.js';
 import { isProven, verdictOf } from '../model/light/seal.js';
 import { chain } from '../model/session.js';
-import { capital, grouped, part, percent } from '../model/text/format.js';
+import { capital, grouped, part, percent, ratioPercent } from '../model/text/format.js';
 import { html } from './dom.js';
 import {
   bar,
@@ -28,9 +28,10 @@ import {
   small,
   userText,
 } from './parts.js';
-import { voteBar, votersText } from './proposals.js';
+import { bidText, candidateNames, choiceName, statementOf } from './options.js';
+import { approvalSummary, voteBar, votersText } from './proposals.js';
 import { series } from './say.js';
-import { archived, sure } from './verification.js';
+import { archived, markedOnce, sure } from './verification.js';
 
 /** @typedef {Record<string, bigint>} Votes */
 /** @typedef {Record<string, any>} Threshold one of the `lines` of `verdict` */
@@ -89,15 +90,19 @@ export function results(proposal, { votes, lines }, explanation, heads = headsOf
   const thresholds = hasPart(proposal, 'timeline') ? lines : [];
   const [quorum, ...others] = thresholds.map((each) => thresholdRow(proposal, each));
   // Each ranked option has its own bar, with the stake that accepts and rejects it.
-  const hasOwnBars = proposal.tally.ranked && isRanked(proposal);
+  const { ranked, approval } = proposal.tally;
+  const hasOwnBars = ranked && isRanked(proposal);
   /** @param {string} option */
   const isShown = (option) =>
-    hasOwnBars
-      ? votes[option] && ['veto', 'abstain'].includes(option)
+    hasOwnBars || approval
+      ? votes[option] && option !== 'yes' && (approval || option !== 'no')
       : votes[option] || option === 'yes' || (option === 'no' && !proposal.election);
   /** @param {string} option */
-  const name = (option) =>
-    option === 'yes' && proposal.election ? 'For candidates' : capital(option);
+  const name = (option) => {
+    if (option === 'yes' && proposal.election) return 'For candidates';
+    if (option === 'yes' && proposal.winners) return 'For any option';
+    return option === 'no' && approval ? 'No to all' : capital(option);
+  };
   const shares = [...SIDES, 'abstain'].filter(isShown).map(
     (option) => html`<div class="${option}"><dt translate="no">${name(option)}
         ${SIDES.includes(option) && percent(votes[option], nonAbstaining(votes))}</dt>
@@ -110,12 +115,13 @@ export function results(proposal, { votes, lines }, explanation, heads = headsOf
   const veto = proposal.vetoCountsAsNo
     ? `A Veto is recorded as ${no}.`
     : `Veto also counts as ${no}.`;
-  const help = `The mark on the bar is the approval threshold. ${veto}`;
+  const help = approval ? veto : `The mark on the bar is the approval threshold. ${veto}`;
   return [
-    !proposal.tally.ranked &&
+    !ranked &&
+      !approval &&
       isTied(votes) &&
       caution('care', 'Tie: equal stake is for and against.', 'A tied proposal does not pass.'),
-    !hasOwnBars && voteBar(votes, thresholds),
+    approval ? approvalOutcome(proposal) : !hasOwnBars && voteBar(votes, thresholds),
     shares.length > 0 && html`<dl class="shares">${shares}</dl>`,
     quorum,
     quorum && folded('All thresholds', others, paragraphs([explanation, help])),
@@ -154,7 +160,7 @@ export function holdProgress(proposal) {
 /** @typedef {ReturnType<typeof rankedResult>} Result */
 
 /**
- * A receipt proves the winner, but not the pairwise tally.
+ * A receipt proves the winners, but not the votes of each option.
  * @param {Fields} proposal
  */
 const source = (proposal) => (proposal.isReceipt ? null : proposal);
@@ -279,4 +285,150 @@ export function rankedResults({ proposal, votes = [] }, explanation, heads) {
     ${folded('Head to head', headToHead(proposal, result))}
     <h3>Thresholds for ${userText(proposal.options[result.best].label)}</h3>
     ${results(proposal, verdict(proposal), explanation, heads)}`;
+}
+
+// MARK: Approval votes
+
+/** What is said of each kind of option. @type {Record<string, Record<string, string>>} */
+const STANDINGS = {
+  candidate: { queued: 'Elected', executed: 'Seated', full: 'No seat left', lost: 'Not seated' },
+  bid: { queued: 'Won', executed: 'Funded', full: 'Does not fit the budget', lost: 'Not funded' },
+  option: { queued: 'Won', executed: 'Won', full: 'No place left', lost: 'Not chosen' },
+};
+
+/** @param {Fields} proposal whether its winners count, or may still come to */
+const isStanding = (proposal) => isLive(proposal) || proposal.status === 'executed';
+
+/** @type {(proposal: Fields, index: number) => unknown} */
+function standing(proposal, index) {
+  const { status, tally, election } = proposal;
+  const texts = STANDINGS[choiceNoun(proposal)];
+  const { winners = proposal.winners, votes, needed } = tally.approval ?? {};
+  const candidate = election?.candidates[index];
+  if (candidate?.seated || (isStanding(proposal) && winners?.includes(index)))
+    return [icon('check', 'good'), ' ', bold(texts[status] ?? 'Projected winner')];
+  if (!votes) return isLive(proposal) ? `Deposit: ${chain.exact(candidate.deposit)}` : texts.lost;
+  if (BigInt(votes[index]) < BigInt(needed)) return 'Below the line';
+  return isStanding(proposal) && winners.length > 0 ? texts.full : 'Reaches the line';
+}
+
+/**
+ * An option's bar with the line that it must reach, its votes and its standing.
+ * @type {(proposal: Fields, heads: Heads, index: number) => {chart: unknown, text: unknown}}
+ */
+export function choiceSupport(proposal, heads, index) {
+  const { approval, yes, no, veto } = proposal.tally;
+  if (!approval) return { chart: null, text: sure(proposal, standing(proposal, index)) };
+  const [votes, needed] = [BigInt(approval.votes[index]), BigInt(approval.needed)];
+  const cast = BigInt(yes) + BigInt(no) + BigInt(veto);
+  const whole = cast > needed ? cast : needed;
+  const tone = isStanding(proposal) && approval.winners.includes(index) ? 'yes' : 'abstain';
+  const share = votes > 0n && ` · ${percent(votes, cast)} · ${chain.staked(votes)}`;
+  const text = sure(source(proposal), [standing(proposal, index), share]);
+  return {
+    chart: cast > 0n && bar([[tone, part(votes, whole)]], part(needed, whole)),
+    text: stakeAndHeads(text, votes > 0n && heads.text(heads.ticks[index])),
+  };
+}
+
+/** @param {Fields} proposal */
+export function lineText(proposal) {
+  const { approve, minYes } = proposal.rules;
+  const least = minYes.numerator > 0 ? `, and ${ratioPercent(minYes)} of eligible stake` : '';
+  return [
+    `Each ${choiceNoun(proposal)} must reach the line at `,
+    sure(source(proposal), chain.lacks(proposal.tally.approval.needed)),
+    `: more than ${ratioPercent(approve)} of the non-abstaining votes${least}.`,
+  ];
+}
+
+/** @type {(proposal: Fields, tied: string[]) => unknown} */
+export const seatTieNotice = (proposal, tied) =>
+  tied.length > 0 &&
+  caution('care', sure(source(proposal), 'Tie for the last seat.'), [
+    'The earlier nomination wins, in this order: ',
+    candidateNames(proposal, tied),
+    '.',
+  ]);
+
+/** @type {(proposal: Fields, filled: number) => unknown} */
+export const unanimityNotice = ({ election: { seats, threshold } }, filled) =>
+  filled === threshold &&
+  threshold < seats &&
+  caution(
+    'care',
+    `With ${threshold} of ${seats} seats filled, every member must approve.`,
+    'Any one of them can block motions, or freeze the committee by resigning.',
+  );
+
+/**
+ * The winners and losers with equal votes, where the order of the list decided between them.
+ * @type {(approval: Fields) => number[]}
+ */
+function decisiveTie({ votes, winners, qualified }) {
+  /** @param {number} index */
+  const equals = (index) => [...qualified].filter((other) => votes[other] === votes[index]);
+  const loser = [...qualified].find(
+    (index) =>
+      !winners.includes(index) &&
+      equals(index).some((other) => other < index && winners.includes(other)),
+  );
+  return loser === undefined ? [] : equals(loser);
+}
+
+/** @param {Fields} proposal */
+function approvalOutcome(proposal) {
+  const { status, election, tally } = proposal;
+  if (!isStanding(proposal)) return small(lineText(proposal));
+  const tied = decisiveTie(tally.approval);
+  const summary = [status === 'voting' && 'If voting ended now: ', approvalSummary(proposal), '.'];
+  const tie = election
+    ? seatTieNotice(
+        proposal,
+        tied.map((index) => election.candidates[index].account),
+      )
+    : tied.length > 0 &&
+      small([
+        `${capital(choiceNoun(proposal))}s `,
+        series(tied.map((index) => index + 1)),
+        ' are tied, so the one that is listed first goes first.',
+      ]);
+  return [
+    paragraph(bold(sure(source(proposal), summary))),
+    small(lineText(proposal)),
+    tie,
+    election && unanimityNotice(proposal, tally.approval.winners.length),
+  ];
+}
+
+/**
+ * The candidates, bids or options, most approved first. Before the vote, it lists only candidates,
+ * because the proposal's effects list the others.
+ * @type {(proposal: Fields, ballots?: Fields[]) => unknown}
+ */
+export function approvalResults(proposal, ballots) {
+  const { approval } = proposal.tally;
+  const choices = choicesOf(proposal);
+  if (!approval && !proposal.election && !proposal.winners) return null;
+  const heads = headsOf({ proposal, votes: ballots });
+  /** @param {number} index */
+  const votesOf = (index) => BigInt(approval?.votes[index] ?? 0);
+  /** @type {number[]} */
+  const order = [...(choices?.keys() ?? proposal.winners)];
+  order.sort((one, other) => Number(votesOf(other) - votesOf(one)));
+  /** @param {number} index */
+  const row = (index) => {
+    const { chart, text } = choiceSupport(proposal, heads, index);
+    return html`<p><b>${choiceName(proposal, index)}</b></p>
+      ${roundOf(proposal) && small(bidText(proposal, index))}${chart}${small(text)}
+      ${statementOf(choices?.[index] ?? {})}`;
+  };
+  const noun = choiceNoun(proposal);
+  return section(
+    'candidates',
+    choices ? `${capital(noun)}s: ${choices.length}` : 'Winners',
+    markedOnce(unverifiedPart(proposal, `votes per ${noun}`), () =>
+      listed('choices candidates', order, row),
+    ),
+  );
 }

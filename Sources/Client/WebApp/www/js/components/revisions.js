@@ -17,7 +17,7 @@ import {
   terms,
   userText,
 } from './parts.js';
-import { fill, particulars } from './say.js';
+import { bidPeriod, fill, particulars } from './say.js';
 import { archiveStatus } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -44,8 +44,22 @@ function abridged(text) {
   ];
 }
 
+/** @type {(round: Fields) => Fields[]} */
+const roundItems = ({ asset, budget, bids }) => [
+  { budget: { asset, amount: budget } },
+  ...bids.map((/** @type {Fields} */ bid) => ({ bid: { ...bid, asset } })),
+];
+
+/** @param {Fields} item of `actionItems` */
+function itemText({ action, payment, budget, bid }) {
+  if (payment) return fill('The treasury pays {amount} to {recipient}', payment, inFull);
+  if (budget) return fill('The round’s budget is {amount}', budget);
+  if (!bid) return actionSentences([action]);
+  return [userText(bid.label), fill(' asks {amount} for {recipient}', bid, inFull), bidPeriod(bid)];
+}
+
 /**
- * Lists each payment separately, so that one changed row of a payroll stands out.
+ * Lists each payment and bid separately, so that one changed row of a payroll stands out.
  * @type {(revision: Fields) => Fields[]}
  */
 const actionItems = (revision) =>
@@ -53,7 +67,9 @@ const actionItems = (revision) =>
     actions.flatMap((/** @type {Fields} */ action) =>
       action.type === 'spend'
         ? action.payments.map((/** @type {Fields} */ payment) => ({ label, payment }))
-        : { label, action },
+        : action.type === 'fundingRound'
+          ? roundItems(action)
+          : { label, action },
     ),
   );
 
@@ -63,12 +79,7 @@ const LISTS = [
   [
     'Actions',
     actionItems,
-    ({ label, action, payment }) => [
-      label && paragraph(['If ', userText(label), ' wins:']),
-      payment
-        ? fill('The treasury pays {amount} to {recipient}', payment, inFull)
-        : actionSentences([action]),
-    ],
+    (item) => [item.label && paragraph(['If ', userText(item.label), ' wins:']), itemText(item)],
   ],
   [
     'Conditions',

@@ -4,6 +4,7 @@
 import { addressBytes, argumentsIn, check, contractText, hasPart, hasRule, isRanked, parameterUnit,
   short, winnerOf } from '../client/index.js';
 import { capital, date, exactDuration, grouped, inUnits, percent } from '../model/text/format.js';
+import { approvalPollOf, roundOf, winningBids } from '../model/governance/governance.js';
 import { labelOf, loadLabels, lookUp } from '../model/text/labels.js';
 import { descriptions, learnCode, proven, shownUnit } from '../model/light/seal.js';
 import { chain } from '../model/session.js';
@@ -63,9 +64,10 @@ export const roundedAmount = (amount, asset = 0) =>
 /** Actions whose rows, with the storage deposit's, state every payment and change. */
 const FULLY_STATED = new Set(`transfer payFromStream createInvitation setProfile delegate undelegate
   redelegate cancelUnbonding submitProposal proposeWithDocuments propose reviseProposal addDeposit
-  castBallot castRanking castAllocation signPetition setRepresentatives stand
+  castBallot castRanking castApproval castAllocation signPetition setRepresentatives stand
   createCommittee setMembers openMotion approveMotion rejectMotion spend stream budget grant vesting
-  describe amendCharter appointCommittee electCommittee suspendCommittee`.split(/\s+/));
+  describe amendCharter approvalPoll fundingRound appointCommittee electCommittee
+  suspendCommittee`.split(/\s+/));
 
 /**
  * Whether a dry run may show more than the actions' rows. Any other dry run is folded away.
@@ -139,6 +141,7 @@ const writers = {
   displaced: (displaced) => (displaced ? 'was displaced' : 'withdrew'),
   voided: (ids) => (ids.length ? [', which voided ', series(ids.map(writers.motion))] : ''),
   option: (index) => index + 1,
+  options: (all) => [all.length === 1 ? 'Option ' : 'Options ', series(all.map((at) => at + 1))],
   taken: native, depositMax: native, treasury: native,
   proposal: (id) => numbered('proposal', id),
   Proposal: (_, { proposal }) => link(`proposals/${proposal}`, `Proposal ${proposal}`),
@@ -315,6 +318,36 @@ function paymentList(actions, hasEnded) {
   ];
 }
 
+/** @param {{over?: number | string}} bid */
+export const bidPeriod = ({ over }) => Number(over) > 0 && ` over ${exactDuration(over)}`;
+
+/**
+ * A round's bids in the order of their numbers. Once the vote has opened, its ballot and result
+ * list them too, so the table is folded.
+ * @param {Record<string, any>} proposal
+ */
+function bidTable(proposal) {
+  const { asset, budget, bids } = roundOf(proposal);
+  const rows = html`<div class="payouts">${table([
+    ['Bid', (bid) => html`<span><b>${bid.number}. ${userText(bid.label)}</b><br>
+      ${inFull(bid.recipient)}</span>`],
+    ['Amount', (bid) => html`<span>${amountOf(bid.amount, asset)}${bidPeriod(bid)}</span>`, 'n'],
+  ], bids.map((bid, index) => ({ ...bid, number: index + 1 })))}</div>`;
+  return [
+    paragraph([bold(['Budget: ', amountOf(budget, asset)]),
+      !proposal.result && treasuryShare(BigInt(budget), Number(asset ?? 0)),
+      '. The bids total ', amountOf(total(bids), asset), '.'], 'small'),
+    proposal.totalPower ? folded('All bids and their addresses', rows) : rows,
+  ];
+}
+
+/** @param {Record<string, any>} proposal */
+function pollOptions(proposal) {
+  const rows = approvalPollOf(proposal).options.map(({ label }, index) =>
+    paragraph([`${index + 1}. `, userText(label)], 'small'));
+  return proposal.totalPower ? folded('All options', rows) : rows;
+}
+
 const conditionTexts = {
   treasuryAtLeast: 'Executes only if the treasury holds at least {amount}.',
   heightAtMost: 'The proposal expires unless it executes by block {height}.',
@@ -330,6 +363,9 @@ export function particulars(proposal) {
   const actions = isRanked(proposal) ? [] : proposal.actions;
   return html`<div class="stack">${[
     paymentList(actions, Boolean(proposal.result)),
+    // Only as the sole action is either valid, but a file to sign may hold anything.
+    actions.map((action) => ({ ...proposal, actions: [action] })).map((each) =>
+      [roundOf(each) && bidTable(each), approvalPollOf(each) && pollOptions(each)]),
     actions.map(({ type, name }) => type === 'setParameter' && soft(parameterHelp(name))),
     sideEffects(proposal),
     proposal.conditions?.map((each) =>
@@ -407,6 +443,11 @@ const decisions = {
     ? ['The community’s profile is replaced with ', profileFields(each), '.']
     : 'The community’s profile is removed.'),
   amendCharter: 'The charter is amended as this proposal’s text says. Nothing is executed.',
+  approvalPoll: ({ options, winners }) => `A poll in which ${Number(winners) < options.length
+    ? `up to ${winners}` : 'any'} of ${options.length} options can win. It has no on-chain effect.`,
+  fundingRound: ({ asset, budget, bids }) => html`The treasury pays up to
+    ${amountOf(budget, asset)} to the most approved of ${bids.length}
+    bid${bids.length === 1 ? '' : 's'}.`,
   appointCommittee: (each, named) => [fill('The committee {name} is seated with ', each),
     each.members.length ? series(each.members.map(named)) : 'nobody',
     fill(`, for {term}. Its approval threshold is {threshold}. They replace any sitting
@@ -475,6 +516,11 @@ export function effects(proposal, named = nameOnly) {
   const actions = proposal.actions.map(withOwnTexts);
   if (isRanked(proposal)) return [choiceText(proposal)];
   if (!hasPart(proposal, 'text')) return ['This node lacks this proposal’s text and actions.'];
+  const won = proposal.status === 'executed' ? winningBids(proposal) : [];
+  if (won.length) {
+    return [html`The treasury funded ${won.length} of ${roundOf(proposal).bids.length} bids, with
+      ${totals(won)}.`];
+  }
   if (!actions.length) return ['This is a poll. It has no on-chain effect.'];
   // A long payment list is split over several actions, but voters decide on its total.
   if (actions.every(({ type }) => type === 'spend')) {
@@ -520,6 +566,7 @@ const sentences = {
   commentPosted: '{author} posted comment {number} on {proposal}',
   revisionPublished: 'Revision {number} of {proposal} was published',
   optionWon: 'Option {option} won the vote on {proposal}',
+  optionsWon: '{options} won the vote on {proposal}',
   ballotCast: '{voter} voted on {proposal}',
   powerTakenBack: '{voter} voted on {proposal}, overriding {taken} delegated to {representative}',
   representativesSet: '{account} updated its representatives',

@@ -75,8 +75,8 @@ import { sure } from './verification.js';
  *   null: failed
  */
 
-/** An election with nominations, a vote and a timelock takes several weeks. */
-const TERM_NOTICE_MS = 45 * 86_400_000;
+/** Leaves time for an election, and for an appointment if that fails. Matches `termLead`. */
+const TERM_NOTICE_MS = 80 * 86_400_000;
 
 /**
  * The recovery that a wallet has asked for, until the account is added to this browser.
@@ -412,7 +412,7 @@ export function votingStartNotice(agendas) {
 }
 
 /** @type {Task} */
-const POLL_TASK = ['Try voting', 'Get a sample poll for your test wallet.', 'Start', 'try'];
+const POLL_TASK = ['Try voting', 'Open a sample vote for your test wallet.', 'Start', 'try'];
 
 /** @param {Agenda[]} agendas */
 export const hasNothing = (agendas) =>

@@ -212,11 +212,12 @@ export const canActAs = (address) => isMine(address) || Boolean(membershipIn(add
 const streamParties = async () =>
   (await list('streams')).flatMap(({ recipient, managed }) => [recipient, managed?.manager]);
 
-/** The actions of a ranked vote include those of the options that lost. */
+/** The actions of a ranked vote, and the bids of a round, include those that lost. */
 const spendRecipients = async () =>
   (await list('gov/proposals', { status: 'executed' }, 100))
-    .flatMap(({ options, actions }) => (options?.length ? [] : actions))
-    .flatMap(({ type, payments }) => (type === 'spend' ? payments : []))
+    .flatMap(({ options, actions, winners = [] }) => (options?.length ? [] : actions)
+      .flatMap(({ type, payments, bids }) =>
+        (type === 'spend' ? payments : bids?.filter((_, at) => winners.includes(at)) ?? [])))
     .map(({ recipient }) => recipient);
 
 /**

@@ -223,9 +223,10 @@ function past({ history, kind, rewards }, address) {
 
 export const ballots = (title, { items }, frame = section) => items.length > 0 && frame('votes', title,
   listed('voices', items, (vote) => html`${vote.ranks ? bold('Ranked')
-    : vote.allocation ? bold('For candidates') : answered(vote)}
+    : vote.allocation ? bold('For candidates')
+      : vote.approved ? bold(`Ticked ${vote.approved.length}`) : answered(vote)}
     <div>${titled({ ...vote, id: vote.proposal })}
-      ${(vote.ranks || vote.allocation) && paragraph(answered(vote))}${vote.reason
+      ${(vote.ranks || vote.allocation || vote.approved) && paragraph(answered(vote))}${vote.reason
       && small(userText(vote.reason))}</div>
     <span>${chain.staked(vote.power)}</span>`));
 

@@ -69,6 +69,12 @@ function isComplete({ proposal, ballots }) {
   const [yes, no, abstain, veto] = answers.map((answer) =>
     ballots.reduce((rest, { amounts }) => rest - BigInt(amounts[answer]), BigInt(tally[answer])),
   );
+  /** @type {(votes: string, index: number) => boolean} */
+  const isRecounted = (votes, index) =>
+    ballots
+      .filter(({ approved }) => approved?.includes(index))
+      .reduce((rest, { power }) => rest - BigInt(power), BigInt(votes)) === 0n;
+  if (tally.approval && !tally.approval.votes.every(isRecounted)) return false;
   // A ranked tally splits Yes and No by its best option, and a ballot by its own.
   const mayBeRanked = isRanked(proposal) || !hasPart(proposal, 'text');
   return !abstain && !veto && yes + no === 0n && (mayBeRanked || !yes);
@@ -83,10 +89,7 @@ export function view(page) {
   /** @type {Parameters<typeof table>[0]} */
   const columns = [
     ['Voter', ({ voter }) => who(voter)],
-    [
-      'Vote',
-      (each) => html`<span>${sure(each, answered({ ...each, options: proposal.options }))}</span>`,
-    ],
+    ['Vote', (each) => html`<span>${sure(each, answered(each, proposal))}</span>`],
     ['Voting power', (each) => sure(each, chain.staked(each.power)), 'n'],
     ['Of which delegated', (each) => sure(each, chain.staked(each.received)), 'n'],
   ];

@@ -7,8 +7,9 @@ import { NumberError, addressBytes, allocationProblem, answers, argumentBytes, c
 import { held } from '../model/governance/attachments.js';
 import { learnKeys } from '../model/accounts/authority.js';
 import { asTyped, capital, date, inUnits, ratioPercent } from '../model/text/format.js';
-import { REFUNDS_MAX, candidateRefund, commentCharge, depositRefund, futureVotes, isSuspension,
-  petitionNeeded, withdrawalCost } from '../model/governance/governance.js';
+import { REFUNDS_MAX, approvalProblem, candidateIdentity, candidateRefund, choiceCount, choicesOf,
+  commentCharge, depositRefund, fewTicksWarning, futureVotes, isCumulative, isSuspension,
+  petitionNeeded, spreadWarning, withdrawalCost } from '../model/governance/governance.js';
 import { loadSuspended, provenProposal, provenWeight } from '../model/governance/proposals.js';
 import { learnCode, unitOf, verified } from '../model/light/seal.js';
 import { get, list, pageProblem } from '../model/node.js';
@@ -19,7 +20,8 @@ import { proposalDetails } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
 import { intents, paymentsIn } from '../components/intents.js';
-import { optionCards, rankingRows, slateWarning } from '../components/options.js';
+import { approvalRows, bidWarnings, optionCards, rankingRows, slateWarning }
+  from '../components/options.js';
 import { accountTag, bdi, bold, caution, inFull, mono, paragraph, paragraphs, plainText, quoted,
   time, userText, who } from '../components/parts.js';
 import { depositLoss, exclusionText, objectorReason, openingNotices, petitionTitle,
@@ -319,9 +321,9 @@ async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, ans
     details: [
       isOpen && ['Voting power', surePower(weight, chain.exact(weight.cappedPower ?? weight.power)),
         !weight.ballot && followers(weight)],
-      isOpen && answer && !isRanked(proposal) && !proposal.election
+      isOpen && answer && !isRanked(proposal) && !choicesOf(proposal)
         && ['If voting ended now', sure(null, verdict(proposal, weight, answer).fact)],
-      proposal.election && !proposal.election.ratification && !restructuring
+      isCumulative(proposal) && !proposal.election.ratification && !restructuring
         && ['Restructures the committee', sure(null, 'No')],
       ['Proposal', proposalDetails(proposal)],
     ],
@@ -368,12 +370,35 @@ export const rank = about('castRanking', async (proposal, { id, as, ranks: text 
   };
 });
 
+export const tick = about('castApproval', async (proposal, { id, as, for: text = '' }) => {
+  const approved = text.split(',')
+    .map((each) => Number(parseQuery('ballot', each, parseInteger)) - 1)
+    .sort((one, other) => one - other);
+  const problem = approvalProblem(proposal, approved);
+  if (problem) throw pageProblem('ballot', 'The ballot in this link is invalid.', problem);
+  const { election } = proposal;
+  const fields =
+    { candidatesHash: election ? await candidatesHash(election.candidates) : null, approved };
+  const rows = approvalRows(approved, proposal);
+  const review = await voting(proposal, { id, as }, { isInFavour: true, rows, fields });
+  const warning = fewTicksWarning(proposal, approved.length);
+  return {
+    ...review,
+    title: `Vote for ${choiceCount(proposal, approved.length)}`,
+    warning: [review.warning, bidWarnings(proposal, approved),
+      warning && caution('care', 'Consider ticking more candidates.', warning)],
+    // A bare number could also be an option's label.
+    command: `gov vote ${id} --for ${quoted(approved.map((index) => `#${index + 1}`).join())}`,
+  };
+});
+
+/** The ballot of an election that opened before protocol version 7. */
 export const elect = about('castAllocation', async (proposal, { id, as, shares: text = '' }) => {
-  const { candidateIdentity, sharesText, spreadWarning } =
-    await import('../model/governance/election.js');
   const shares = text.split(',').map((each) => each.split('-')).map(([candidate, weight]) =>
     ({ candidate, weight: Number(parseQuery('ballot', weight, parseInteger)) }));
-  const problem = allocationProblem(proposal, shares);
+  const problem = proposal.election && !isCumulative(proposal)
+    ? 'This election is an approval vote. Open it, and tick everyone you accept.'
+    : allocationProblem(proposal, shares);
   if (problem) throw pageProblem('ballot', 'The ballot in this link is invalid.', problem);
   const rows = [['Your votes', shares.map(({ candidate, weight }) => {
     const identity = candidateIdentity(proposal, candidate);
@@ -381,14 +406,15 @@ export const elect = about('castAllocation', async (proposal, { id, as, shares: 
       identity.warning && [' ', mono(candidate)]], 'small');
   })]];
   const fields = { candidatesHash: await candidatesHash(proposal.election.candidates), shares };
-  const warning = spreadWarning(proposal.election, shares);
+  const warning = spreadWarning(proposal, shares.length);
   const review = await voting(proposal, { id, as }, { isInFavour: true, rows, fields });
   return {
     ...review,
     title: 'Vote for candidates',
     warning:
       [review.warning, warning && caution('care', 'Consider backing more candidates.', warning)],
-    command: `gov vote ${id} --for ${sharesText(shares)}`,
+    command: `gov vote ${id} --for ${
+      shares.map(({ candidate, weight }) => `${candidate}=${weight / 100}%`).join()}`,
   };
 });
 

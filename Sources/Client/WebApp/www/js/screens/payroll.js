@@ -4,8 +4,15 @@
 import { rightsOf } from '../model/accounts/authority.js';
 import { openRun } from '../model/bulk/sender.js';
 import { provenStream, unitOf, verified } from '../model/light/seal.js';
-import { listNames, listPayments, listSummary, nativeAsset } from '../model/lists/entries.js';
-import { pageProblem } from '../model/node.js';
+import {
+  ASSETS_MAX,
+  listNames,
+  listPayments,
+  listSummary,
+  nativeAsset,
+  withShortSymbols,
+} from '../model/lists/entries.js';
+import { list, pageProblem } from '../model/node.js';
 import { actorFor, me, membershipIn } from '../model/session.js';
 import { loadRecords } from '../model/storage.js';
 import { costNotice } from '../components/costs.js';
@@ -39,7 +46,9 @@ export async function load({ query, data }) {
 async function review({ stream, sender, assets }, element) {
   const payees = await chosenList(element, sender);
   if (!payees) return;
-  const payments = listPayments(payees, assets);
+  const hasTokens = assets.some((/** @type {Fields} */ { asset }) => asset > 0);
+  const all = hasTokens ? await list('assets', {}, ASSETS_MAX) : [];
+  const payments = listPayments(payees, withShortSymbols(assets, all));
   const notes = listSummary(payees, payments, assets, payees.table.nameColumns);
   const names = listNames(payees);
   const rows = payments.map(({ line, recipient, asset, amount }) => ({

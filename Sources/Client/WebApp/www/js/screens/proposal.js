@@ -5,10 +5,10 @@ import { held } from '../model/governance/attachments.js';
 import { rightsOf } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
 import { date, duration, grouped, left, percent, ratioPercent } from '../model/text/format.js';
-import { REVISIONS_MAX, canCastBallot, candidateRefund, expectsSecondCall, isCharterPoll, isLive,
-  isRatification, isReopenable, isRevisable, isSuspension, needsRatification, outflowWaitEnd,
-  petitionNeeded, votingStart, votingStartText, warmUpEnd, warmUpText, withdrawalCost }
-  from '../model/governance/governance.js';
+import { REVISIONS_MAX, approvalPollOf, canCastBallot, candidateRefund, choicesOf,
+  expectsSecondCall, isCharterPoll, isCumulative, isLive, isRatification, isReopenable, isRevisable,
+  isSuspension, needsRatification, outflowWaitEnd, petitionNeeded, votingStart, votingStartText,
+  warmUpEnd, warmUpText, withdrawalCost } from '../model/governance/governance.js';
 import { nodeText } from '../model/light/seal.js';
 import { gather, get } from '../model/node.js';
 import { listBallots, loadSuspended, provenProposal, provenWeight }
@@ -18,13 +18,14 @@ import { ballotCacheMs } from '../model/refresh.js';
 import { actorFor, chain, me, membershipIn } from '../model/session.js';
 import { verdict } from '../model/governance/tally.js';
 import { Thread, mutedAuthors } from '../model/governance/thread.js';
+import { approvalForm, rankingForm } from '../components/ballot-forms.js';
 import { discussion } from '../components/comments.js';
 import { costNotice } from '../components/costs.js';
 import { proposalDetails } from '../components/details.js';
 import { documentList } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { proposalText } from '../components/markdown.js';
-import { optionCards, slateWarning } from '../components/options.js';
+import { bidWarnings, optionCards, slateWarning } from '../components/options.js';
 import { answered, asked, bold, button, caution, folded, foldedSection, heading, icon, instant,
   link, listed, note, numbered, paragraph, prose, section, small, soft, terminal, times,
   userText, who } from '../components/parts.js';
@@ -32,9 +33,8 @@ import { changes, depositLoss, exclusionText, isPoll, leaderText, objectorReason
   outflowWarning, petitionSizes, petitionTitle, phaseBadge, phaseOf, proposalWarnings,
   ratificationNotice, reducedTestText, seatingNotices, seatingWait, secondCallNotice,
   suspendedMotions, titleOf, voteLinks, voterCount } from '../components/proposals.js';
-import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
-import { headsOf, holdProgress, rankedResults, results, unverifiedPart }
+import { approvalResults, headsOf, holdProgress, rankedResults, results, unverifiedPart }
   from '../components/results.js';
 import { revisionHistory } from '../components/revisions.js';
 import { signersShown } from '../components/rights.js';
@@ -44,10 +44,11 @@ import { archiveNotice, archived, markedOnce, sure, surePower } from '../compone
 
 const BALLOTS_PER_PAGE = 200;
 
-/** Other proposals never load this module. */
+/** Other proposals never load these modules. */
 async function loadElection(proposal) {
   const electionViews = await import('../components/election.js');
-  return { electionViews, ownProfile: await electionViews.loadOwnProfile(proposal) };
+  const cumulative = isCumulative(proposal) ? await import('../components/cumulative.js') : null;
+  return { electionViews, cumulative, ownProfile: await electionViews.loadOwnProfile(proposal) };
 }
 
 /**
@@ -151,8 +152,8 @@ const dryRunReport = (proposal) => [
 
 /** An executed proposal's changes link to the streams that it created. */
 const showsDryRun = ({ dryRun, actions, status, election }) =>
-  (status === 'executed' && !election) || Boolean(dryRun?.error ?? dryRun?.falseGuard)
-  || needsDryRun(actions);
+  (status === 'executed' && !election && !approvalPollOf({ actions }))
+  || Boolean(dryRun?.error ?? dryRun?.falseGuard) || needsDryRun(actions);
 
 const unusedAddresses = (dryRun) => dryRun?.unknownRecipients.length > 0 && caution('care',
   'Check these unused addresses.', dryRun.unknownRecipients.map((address) => [who(address), ' ']));
@@ -190,6 +191,7 @@ export function effect(data) {
   return section('effect', cards ? 'Options' : head,
     // A ranked poll's sentence already says all that its options do.
     [warning, proposal.actions.length > 0 && cards, particulars(proposal), data.seating?.rosters,
+      bidWarnings(proposal),
       !cards && [showsDryRun(proposal) && dryRunReport(proposal), unusedAddresses(proposal.dryRun)],
       !cards && winner != null && paragraph(`Option ${winner + 1} won the ranked vote.`)],
     effects(proposal).map((line) => paragraph(line, cards ? 'lead' : 'fact')), 'asks');
@@ -253,11 +255,11 @@ function next(proposal, canReopen) {
       ...(isExtended ? [later(endsAtMs, 'Second call begins',
         'If turnout is still too low. Otherwise the vote ends here.')] : []),
       later(closesAtMs, 'Voting ends', rules.endsEarly ? 'Or as soon as it passes.'
-        : rules.confirm > 0 && `A change of outcome${proposal.election ? ' or winners' : ''} within
-          ${duration(rules.confirm)} of the end extends the vote.`),
+        : rules.confirm > 0 && `A change of outcome${choicesOf(proposal) ? ' or winners' : ''}
+          within ${duration(rules.confirm)} of the end extends the vote.`),
       (outflowWaitEnd(proposal) ? reported : later)(executesAtMs, needsRatification(proposal)
         ? 'Timelock ends; a ratification opens if passed'
-        : actions.length && !isCharterPoll(proposal)
+        : actions.length && !isCharterPoll(proposal) && !approvalPollOf(proposal)
         ? `Timelock ends; ${tally.ranked ? 'any winner executes' : 'executes if passed'}`
         : 'The result is final', rules.delay ? objection : '')];
     case 'queued': return failure
@@ -269,7 +271,7 @@ function next(proposal, canReopen) {
   }
 }
 
-function details({ proposal, canReopen, electionViews }) {
+function details({ proposal, canReopen, cumulative }) {
   const past = proposal.history.map(({ status, timeMs, reason, code }, index, all) => {
     const { name, past: text = name, remark } = phaseOf(proposal, status);
     if (status === 'queued' && code === 'gov.outflow_wait') {
@@ -295,16 +297,16 @@ function details({ proposal, canReopen, electionViews }) {
       code ? nodeText(reason.replace(`${code}: `, '')) : remark];
   });
   return foldedSection('when', 'Timeline and details', [
-    times([...past, ...next(proposal, canReopen)]), electionViews?.countingRules(proposal),
+    times([...past, ...next(proposal, canReopen)]), cumulative?.countingRules(proposal),
     !isRanked(proposal) && !showsDryRun(proposal) && dryRunReport(proposal),
     proposalDetails(proposal), terminal(`gov show ${proposal.id}`),
   ], past.length > 1 && unproven(proposal, 'Steps'));
 }
 
-function voice(vote, { options }, muted) {
+function voice(vote, proposal, muted) {
   const { voter, reason, power } = vote;
-  const choice = sure(vote, answered({ ...vote, options }));
-  const isLong = Boolean(vote.ranks || vote.allocation);
+  const choice = sure(vote, answered(vote, proposal));
+  const isLong = Boolean(vote.ranks || vote.allocation || vote.approved);
   return html`<span>${who(voter)} <br>${!isLong && choice}</span>
     <div>${isLong && paragraph(choice)}
       ${!reason ? soft('No reason given')
@@ -366,6 +368,7 @@ function story(proposal, canReopen, delay) {
         `Until then, holders can object. ${petitionSizes(proposal, canReopen)}`];
     case 'executed':
       if (isPoll(proposal)) return ['The proposal passed.', 'It has nothing to execute.'];
+      if (proposal.winners) return ['The winning bids were funded.'];
       return [proposal.winner == null ? 'The proposal passed and was executed.'
         : 'The winning option was executed.'];
     case 'rejected': return ['The proposal did not pass.', depositLoss(proposal)];
@@ -449,19 +452,19 @@ function bystander({ voter, weight, outlook }) {
   return weighs(powerTitle(voter), 'None', start
     ? ['Your stake is too new for this vote. ', votingStartText(start)]
     : 'Your stake is too new for this vote. It counts in votes that open from now on.',
-  me.testChain && link('try', 'Try a sample poll', 'button plain'));
+  me.testChain && link('try', 'Try a sample vote', 'button plain'));
 }
 
 /** Prefers the proven ballot list to the account's summary, which older chains cannot prove. */
-function castBy(account, reported, { votes, weight, proposal: { options } }) {
+function castBy(account, reported, { votes, weight, proposal }) {
   const listedVote = votes.find(({ voter }) => voter === account);
-  const answer = answered({ ...listedVote ?? reported, options });
+  const answer = answered(listedVote ?? reported, proposal);
   return listedVote ? sure(listedVote, answer) : surePower(weight, answer);
 }
 
 const lent = (data) => data.weight.lent.length > 0 && [listed('lent', data.weight.lent,
-  ({ representative, power, votes, ranks, allocation }) => html`<span><b>${who(representative)}</b>
-    ${votes ? html`voted ${castBy(representative, { weights: votes, ranks, allocation }, data)}`
+  ({ representative, power, votes, ...choice }) => html`<span><b>${who(representative)}</b>
+    ${votes ? html`voted ${castBy(representative, { weights: votes, ...choice }, data)}`
     : 'has not voted'} with your ${chain.staked(power)}</span>`),
 small('Your own vote overrides theirs.')];
 
@@ -515,8 +518,8 @@ function deeds({ proposal, ownDeposit, canReopen }) {
 function actionPanel(page) {
   const { data, id } = page;
   if (data.proposal.status === 'voting') {
-    const form = data.electionViews?.electionBallot
-      ?? (isRanked(data.proposal) ? rankingForm : ballotLinks);
+    const form = data.proposal.tally.approval ? approvalForm
+      : data.cumulative?.ballot ?? (isRanked(data.proposal) ? rankingForm : ballotLinks);
     return [bystander(data) ?? [ownVote(data), motionNotice(data),
       costNotice(page, { payer: data.voter }), form(page)],
       data.proposal.proposer === me?.address && !data.proposal.election
@@ -532,25 +535,26 @@ function actionPanel(page) {
 }
 
 export function view(page) {
-  const { data, data: { proposal, electionViews } } = page;
+  const { data, data: { proposal, electionViews, cumulative } } = page;
   const isVoting = proposal.status === 'voting';
-  const electsNow = isVoting && proposal.election && !bystander(data);
+  const hasChecklist = isVoting && choicesOf(proposal) && !bystander(data);
+  const optionList = cumulative && proposal.totalPower ? cumulative.candidateList : approvalResults;
   const actions = actionPanel(page);
-  // An election's ballot is so long that it needs the side column for itself.
-  const result = html`<div class="panel result ${electsNow ? '' : 'side'}">${outcome(page)}</div>`;
-  return html`<div class="two decision ${electsNow ? 'even' : ''}">
+  // A list to tick is so long that it needs the side column for itself.
+  const result = html`<div class="panel result ${hasChecklist ? '' : 'side'}">${outcome(page)}</div>`;
+  return html`<div class="two decision ${hasChecklist ? 'even' : ''}">
     <div class="main">${top(data)}${electionViews?.electionResult(data)}
-      ${ratificationNotice(proposal)}${isVoting && electionViews?.ratificationStatus(proposal)}
+      ${ratificationNotice(proposal)}${isVoting && cumulative?.ratificationStatus(proposal)}
       ${data.related}${archiveNotice(proposal)}
       ${secondCallNotice(proposal)}${outflowWarning(proposal)}
       ${data.opening?.early && caution('care', sure(null, 'Early vote'), data.opening.early)}
-      ${!electsNow && data.seating?.restructuring}
+      ${!hasChecklist && data.seating?.restructuring}
       ${effect(data)}${disputed(data)}${holdProgress(proposal)}
       ${data.upgrades?.map(upgradePreview)}</div>${!isVoting && result}
     ${actions && html`<aside id="ballot" aria-label="Actions" class="panel side">
-      ${electsNow && data.seating?.restructuring}${actions}</aside>`}
+      ${hasChecklist && data.seating?.restructuring}${actions}</aside>`}
     <div class="main">${description(data)}${documentList(page)}
-      ${!electsNow && electionViews?.candidateList(proposal, data.votes)}</div>${isVoting && result}
+      ${!hasChecklist && optionList(proposal, data.votes)}</div>${isVoting && result}
     <div class="main">${!proposal.election && revisionHistory(page)}
       ${discussion(page)}${ballots(page)}${details(data)}</div></div>`;
 }

@@ -4,10 +4,11 @@ import { check, hasAction, hasCommittees, hasCommunity, hasCrypto, hasOversight,
   parsePeriod } from '../client/index.js';
 import { attach, isLoaded, requireLoaded } from '../model/governance/attachments.js';
 import { chainNow } from '../model/clock.js';
-import { depositTopUp, hasVacancyFilledBy, isDraftable, isRestructuredBy, isRevisable, seatsOf }
-  from '../model/governance/governance.js';
+import { approvalLabelProblem, depositTopUp, hasVacancyFilledBy, isDraftable, isRestructuredBy,
+  isRevisable, leadingCandidates, seatsOf } from '../model/governance/governance.js';
 import { duration, grouped } from '../model/text/format.js';
 import { get, list, pageProblem } from '../model/node.js';
+import { ASSETS_MAX } from '../model/lists/entries.js';
 import { profileOf, proven, verified } from '../model/light/seal.js';
 import { provenProposal } from '../model/governance/proposals.js';
 import { canActAs, chain, refreshParameters } from '../model/session.js';
@@ -23,7 +24,8 @@ import { bdi, button, field, foldedSection, heading, link, listed, paragraph, se
 import { prefill } from '../components/prefill.js';
 import { ADVANCED_GROUPS, STREAM_TIMES, conditionType, proposalTypes }
   from '../components/proposal-types.js';
-import { spendActions, spendImport, streamActions } from '../components/spend-import.js';
+import { ROUND_FIELDS, roundAction, spendActions, spendImport, streamActions }
+  from '../components/spend-import.js';
 
 /** The proposal replaces the whole profile, so its form starts with the current one. */
 const currentProfile = async () => (hasCommunity(chain) ? Object.fromEntries(
@@ -56,6 +58,18 @@ function committeeForm({ fields }, sitting) {
   const [typed, counts] = [{}, {}];
   const seats = Array.from({ length: seatsOf(sitting) }, (_, index) => members[index]?.account);
   prefill(fields, { name, threshold, members: seats, seats: seats.length }, '0',
+    { typed, counts, assets: [] });
+  return { typed, counts };
+}
+
+/** Starts an appointment from a failed election's leaders, with a row for each required member. */
+function leadersForm({ fields }, proposal) {
+  const { name, threshold, term } = proposal.election;
+  const leaders = leadingCandidates(proposal);
+  const members =
+    Array.from({ length: Math.max(leaders.length, threshold) }, (_, at) => leaders[at]);
+  const [typed, counts] = [{ title: `Appoint the leaders of election ${proposal.id}` }, {}];
+  prefill(fields, { name, threshold, members, term: Number(term) }, '0',
     { typed, counts, assets: [] });
   return { typed, counts };
 }
@@ -98,6 +112,8 @@ function restOfTerm(data, { name, members, threshold }, discuss) {
  */
 function fieldsOf({ data, state }, { kind, fields }) {
   const sitting = sittingCommittee(data, state.typed['0.name']);
+  // A round's bids come from its list, and its budget follows that.
+  if (kind === 'round') return fields.filter(({ type }) => type === 'asset');
   const mayKeepTerm = kind !== 'election' && !hasOversight(chain);
   if (mayKeepTerm || !sitting?.termEndMs) return fields;
   const hint = 'This committee has a term. Enter the next, such as 12 months, or 0d for no limit.';
@@ -109,17 +125,22 @@ const GRADUAL_BUDGET = { '0.over': '12 months', '0.expires': '13 months' };
 
 async function initialForm({ id, query }, data) {
   const sitting = sittingCommittee(data, query.get('name'));
-  if (sitting) return committeeForm(data.all.find(({ kind }) => kind === id), sitting);
+  const type = data.all.find(({ kind }) => kind === id);
+  if (data.election?.election?.name) return leadersForm(type, data.election);
+  if (sitting) return committeeForm(type, sitting);
   if (data.draft) return revisionForm(data.draft, data);
   if (id === 'choice') return emptyChoice();
   const typed = id === 'describe' ? await currentProfile()
     : { '0.name': query.get('name'), '0.manager': query.get('manager'),
       ...(id === 'budget' && GRADUAL_BUDGET) };
-  return { typed, counts: {} };
+  return { typed, counts: id === 'poll' ? { '0.options': 2 } : {} };
 }
 
 const listAssets = () =>
-  list('assets', {}, 500, (path, query) => verified(proven(path, query, check.assets)));
+  list('assets', {}, ASSETS_MAX, (path, query) => verified(proven(path, query, check.assets)));
+
+/** A saved form belongs to the proposal that it started from. */
+const baseOf = ({ draft, election }) => (draft ?? election)?.contentHash;
 
 export async function load(page) {
   if (page.data) return page.data;
@@ -129,10 +150,12 @@ export async function load(page) {
     all: proposalTypes(kinds.items),
     committees: seatsCommittee(page.id) && hasCommittees(chain)
       ? await list('committees', { elected: 1 }) : [],
+    election: page.id === 'appoint' && page.query.has('election')
+      ? await verified(provenProposal(page.query.get('election'))) : null,
     draft: page.id === 'revise' ? await revisableDraft(page.query.get('id')) : null };
   // What one writes stays as long as the window is open, also on the way back from the review.
   const before = JSON.parse(sessionStorage.getItem('propose.form') ?? '{}');
-  const isResumed = page.id && before.kind === page.id && before.base === data.draft?.contentHash
+  const isResumed = page.id && before.kind === page.id && before.base === baseOf(data)
     && ['name', 'manager'].every((key) =>
       !page.query.get(key) || before.typed[`0.${key}`] === page.query.get(key));
   const form = isResumed ? before : await initialForm(page, data);
@@ -183,6 +206,18 @@ function checkSeating({ name, members = [], seats = members.length, threshold })
   }
 }
 
+/** Reports at the field what the review's dry run would reject. */
+function checkPoll({ options, winners = 1 }) {
+  const labels = options.map(({ label }) => label);
+  for (const [index, label] of labels.entries()) {
+    const problem = approvalLabelProblem(label, labels.slice(0, index));
+    if (problem) throw new Mistake(`0.options.${index}.label`, `This option ${problem}.`);
+  }
+  if (Number(winners) > labels.length) {
+    throw new Mistake('0.winners', `Enter a value from 1 to ${labels.length}.`);
+  }
+}
+
 const pollRules = ({ id, state: { typed } }) => id === 'text' && hasAction(chain, 'amendCharter')
   && [select('rules', 'Kind of poll',
     [['', 'Ordinary poll'], ['charter', 'Charter amendment']], typed.rules),
@@ -191,13 +226,15 @@ const pollRules = ({ id, state: { typed } }) => id === 'text' && hasAction(chain
 
 /** @param {string} kind */
 const takesList = (kind) =>
-  kind === 'spend' || (kind === 'stream' && hasRule(chain, 'countsFromExecution'));
+  kind === 'spend' || kind === 'round'
+  || (kind === 'stream' && hasRule(chain, 'countsFromExecution'));
 
 const importedActions = ({ payments }, { kind }, typed) => (kind === 'stream'
   ? streamActions(payments, read(STREAM_TIMES, typed, '0.schedule', [])) : spendActions(payments));
 
 const simpleContent = ({ data, state }, kind, typed) => ({
-  actions: state.imported ? importedActions(state.imported, kind, typed)
+  actions: kind.kind === 'round' ? [roundAction(state.imported, typed, data.assets)]
+    : state.imported ? importedActions(state.imported, kind, typed)
     : typed.get('rules') === 'charter' ? [{ type: 'amendCharter' }]
     : kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }] : [],
   conditions: conditionsFrom(typed, data),
@@ -209,6 +246,8 @@ const review = (page, kind) => reading((typed) => {
   const content = outline ? readContent(outline, typed, data) : simpleContent(page, kind, typed);
   const discuss = discussionFrom(typed, kind.kind === 'election');
   const [action] = content.actions;
+  if (kind.kind === 'poll') checkPoll(action);
+  if (action?.type === 'approvalPoll') action.winners ??= action.options.length;
   if (kind.kind === 'appoint') action.term ||= restOfTerm(data, action, discuss);
   handOver('propose', {
     ...draft ? { kind: `revise?id=${draft.id}`, proposal: draft.id, sender: draft.proposer }
@@ -267,7 +306,7 @@ function depositCost({ data, data: { kinds, draft }, state: { typed, documents }
     .at(tracks ? -1 : 0);
   const isMinimum = typed.deposit === 'minimum';
   const amount = depositTopUp(full, 0n, isMinimum);
-  const bound = kind.kind === 'text' && !documents.length ? '' : 'at least ';
+  const bound = ['text', 'poll'].includes(kind.kind) && !documents.length ? '' : 'at least ';
   return { amount, text: `a refundable deposit of ${bound}${chain.exact(amount)}`,
     remedy: isMinimum || !hasCommunity(chain) || !isDraftable(kind) ? ''
       : `Or choose the minimum deposit of ${bound}${chain.exact(depositTopUp(full, 0n, true))} below.` };
@@ -280,7 +319,7 @@ function depositCost({ data, data: { kinds, draft }, state: { typed, documents }
  */
 function saveDraft({ id: kind, data, state: { counts, documents, imported, outline } }, form) {
   const typed = Object.fromEntries(new FormData(form));
-  const base = data.draft?.contentHash;
+  const base = baseOf(data);
   sessionStorage.setItem('propose.form',
     JSON.stringify({ kind, base, typed, counts, documents, imported, outline }));
 }
@@ -346,6 +385,7 @@ export function view(page) {
     : !state.imported && inputs(fieldsOf(page, kind), '0', form)}
       ${takesList(id) && spendImport(page, (element) => saveDraft(page, element))}
       ${id === 'stream' && state.imported && inputs(STREAM_TIMES, '0.schedule', form)}
+      ${id === 'round' && inputs(ROUND_FIELDS, '0', form)}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}
       <div class="field"><label for="body">Description</label><textarea id="body" name="body"

@@ -14,7 +14,7 @@ import { withStorageLock } from '../model/storage.js';
 import { resend, signerOf } from '../model/transactions/transaction.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
-import { intents, labelledRanking, likenesses, linkTo, lookalikeProblem, paymentsIn, storageRows }
+import { intents, labelledBallot, likenesses, linkTo, lookalikeProblem, paymentsIn, storageRows }
   from '../components/intents.js';
 import { motionsIn, totalRow } from '../components/motions.js';
 import { outcomeNotice, receipt, states, submissionTrouble } from '../components/outcome.js';
@@ -81,7 +81,7 @@ export async function load(page) {
     warning: await contractWarning(
       [...paymentsIn(actions), ...actions.flatMap((each) => each.actions ?? [])]),
     current: isProven(account) && await ownersOf(account),
-    rankings: (await Promise.all(actions.map(labelledRanking))).flat(),
+    ballots: (await Promise.all(actions.map(labelledBallot))).flat(),
     alike: await likenesses(sender, actions),
   })),
   sets: await transactions.setsOf(transaction, account, feePayer && await rightsOf(feePayer),
@@ -204,7 +204,7 @@ export function view(page) {
   const { simulation, sets, outcome, motions = [] } = data;
   const summary = [['Sender', inFull(sender)], totalRow(actions),
     // Once a key change has executed, its keys are the current ones.
-    ...intents(actions, simulation.code === 'ok' && data.current), ...data.rankings ?? [],
+    ...intents(actions, simulation.code === 'ok' && data.current), ...data.ballots ?? [],
     memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))]];
   const details = allFields(wire.transaction, transaction);
   const nonSigners = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));

@@ -16,7 +16,10 @@ import { requireLoaded } from '../model/governance/attachments.js';
 import { proposalFile } from '../model/governance/draft.js';
 import {
   REVISIONS_MAX,
+  choiceNoun,
+  choicesOf,
   depositTopUp,
+  isCumulative,
   isCharterPoll,
   isSeating,
   isSuspension,
@@ -44,7 +47,7 @@ import { plan, submitFollowUp } from '../model/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
 import { paymentsIn } from '../components/intents.js';
 import { proposalText } from '../components/markdown.js';
-import { optionCards } from '../components/options.js';
+import { bidWarnings, optionCards } from '../components/options.js';
 import {
   bold,
   button,
@@ -135,7 +138,7 @@ function trackReason(track, actions, election) {
   }
   if (actions.some(({ type }) => type === 'setParameter')) return ', which governs this parameter';
   return actions.some(({ type }) =>
-    ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting'].includes(type),
+    ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting', 'fundingRound'].includes(type),
   )
     ? `. The amount’s share of the treasury sets the track: small up to 0.1%, medium up to 1%,
       large up to 10%, and constitution above that`
@@ -149,8 +152,12 @@ function votingRows(proposal) {
   const source = isRanked(proposal)
     ? 'Ranking an option above None counts as Yes. The strictest rules of any option apply to all'
     : `This is the “${trackName(track)}” track${trackReason(track, actions, election)}`;
+  const each =
+    choicesOf(proposal) && !isCumulative(proposal)
+      ? `Each ${choiceNoun(proposal)} must pass as its own Yes/No vote: `
+      : '';
   return [
-    [sure(null, 'Voting rules'), thresholdText(rules), `${source}.`],
+    [sure(null, 'Voting rules'), each + thresholdText(rules), `${source}.`],
     [
       'Low turnout',
       mayGetSecondCall(chain, { track, actions, options: proposal.options })
@@ -276,6 +283,7 @@ async function proposalReview(draft) {
     warning: [
       restructuring,
       outflowWarning(proposal),
+      bidWarnings(proposal),
       await contractWarning(proposal.actions),
       nodeWarnings({ warnings }),
     ],

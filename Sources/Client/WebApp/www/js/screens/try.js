@@ -118,7 +118,7 @@ function ready(page) {
       ],
       'row',
     ),
-    canVote && small('Your stake counts only in new votes, so you start with a sample poll.'),
+    canVote && small('Your stake counts only in new votes, so the faucet opens one for you.'),
   ];
 }
 

@@ -76,7 +76,8 @@ function strip(validator) {
   })}</svg><span class="${value < 0.95 ? 'care' : ''}">${percent(done, expected)}</span></span>`;
 }
 
-function badge({ weights, ranks, options = [] } = {}) {
+function badge({ weights, ranks, approved, options = [] } = {}) {
+  if (approved) return ['', 'T', `Ticked ${approved.length} of the options`];
   if (ranks) return ['', 'R', printable(`Ranked ${rankArgument(ranks, options)}`)];
   return weights ? [mainAnswer(weights), mainAnswer(weights)[0].toUpperCase(), answerText(weights)]
     : ['none', '–', 'did not vote'];

@@ -28,6 +28,8 @@ const LOST_RACE = /^(tx\.sequence_|pool\.replacement_underpriced|client\.busy)/;
 const POLL_WAIT_MS = 30_000;
 /** A vote that ends sooner leaves no time to read and sign. */
 const VOTING_TIME_MIN_MS = 15_000;
+/** In `DemoStory`, this proposal awaits the rest of its deposit. */
+const DEMO_PROPOSAL = 8;
 const SAMPLE_POLL = {
   type: 'submitProposal',
   title: 'Sample poll: Should we meet every month?',
@@ -169,11 +171,40 @@ export async function samplePollDeposit() {
 }
 
 /**
- * Stake never counts in a vote that is already open, so the faucet opens a poll if necessary.
+ * The vote opens in a later block. If it has to queue, its page says why.
+ * @param {number} id
+ */
+async function awaitOpening(id) {
+  for (const end = Date.now() + POLL_WAIT_MS; Date.now() < end; await sleep(250))
+    if ((await get(`gov/proposals/${id}`)).status !== 'deposit') break;
+}
+
+/**
+ * Completes the deposit of the demo's waiting proposal, so that its vote counts the new stake.
+ * @type {(voter: string) => Promise<number | undefined>}
+ */
+async function openDemoVote(voter) {
+  if (!chain.chainID.startsWith('demo-')) return undefined;
+  const waiting = await list('gov/proposals', { status: 'deposit' }, 100);
+  const amount = waiting.find(({ id }) => id === DEMO_PROPOSAL)?.deposit.missing ?? '0';
+  if (amount === '0') return undefined;
+  try {
+    await sendFromFaucet(() => ({ type: 'addDeposit', proposal: DEMO_PROPOSAL, amount }));
+  } catch (problem) {
+    // Another visitor may have been first.
+    if (!(problem instanceof Problem)) throw problem;
+    return openVoteFor(voter);
+  }
+  await awaitOpening(DEMO_PROPOSAL);
+  return openVoteFor(voter);
+}
+
+/**
+ * Stake never counts in a vote that is already open, so the faucet opens one if necessary.
  * @type {(voter: string) => Promise<number>} the proposal's ID
  */
 export async function findOrOpenVote(voter) {
-  const existing = await openVoteFor(voter);
+  const existing = (await openVoteFor(voter)) ?? (await openDemoVote(voter));
   if (existing) return existing;
   const { events } = await sendFromFaucet(async () => ({
     ...SAMPLE_POLL,
@@ -182,8 +213,6 @@ export async function findOrOpenVote(voter) {
   const { proposal } = events.find(
     (/** @type {Fields} */ each) => each.type === 'proposalSubmitted',
   );
-  // The vote opens in a later block. If it has to queue, its page says why.
-  for (const end = Date.now() + POLL_WAIT_MS; Date.now() < end; await sleep(250))
-    if ((await get(`gov/proposals/${proposal}`)).status !== 'deposit') break;
+  await awaitOpening(proposal);
   return proposal;
 }

@@ -23,6 +23,7 @@ const INTEGERS = [
   'lastEpoch',
   'seats',
   'threshold',
+  'winners',
 ];
 
 /**
@@ -44,7 +45,7 @@ export async function proposalFile({ title, body, actions, conditions }, lookup)
     for (const [key, part] of Object.entries(fields)) {
       if (Array.isArray(part) && key !== 'members')
         fields[key] = await Promise.all(part.map((item) => convert(item, unit)));
-      else if (key === 'amount' || key === 'depositMax') fields[key] = asTyped(part, unit);
+      else if (['amount', 'budget', 'depositMax'].includes(key)) fields[key] = asTyped(part, unit);
       else if (INTEGERS.includes(key) && Number.isSafeInteger(Number(part)))
         fields[key] = Number(part);
       else if (DURATIONS.includes(key) && !schedule) fields[key] = `${part}ms`;

@@ -1,10 +1,11 @@
 // Governance rules that the web app derives from API responses.
 
-import { hasCommunity, hasOversight, hasRule } from '../../client/index.js';
+import { hasCommunity, hasOversight, hasPart, hasRule, utf8 } from '../../client/index.js';
 import { chainNow } from '../clock.js';
 import { get, list } from '../node.js';
-import { chain } from '../session.js';
+import { chain, declaredIdentity, identityOf, resembles } from '../session.js';
 import { date, day, duration } from '../text/format.js';
+import { nameKey } from '../text/lookalikes.js';
 
 /** @typedef {{code?: string | null, facts?: Record<string, {value: string}> | null}} Step */
 
@@ -387,3 +388,144 @@ export function contributionMin(deposit, hasDeposited) {
  */
 export const isDraftable = ({ track, action }) =>
   track !== 'fast' && !['returnStake', 'suspendCommittee'].includes(action);
+
+// MARK: Approval votes
+
+/** Matches `ApprovalTally.optionsMax`, which also limits an election's candidates. */
+export const APPROVAL_OPTIONS_MAX = 32;
+
+/** @type {(proposal: Fields) => Fields | undefined} */
+export const roundOf = ({ actions = [] }) =>
+  actions[0]?.type === 'fundingRound' ? actions[0] : undefined;
+
+/** @type {(proposal: Fields) => Fields | undefined} */
+export const approvalPollOf = ({ actions = [] }) =>
+  actions[0]?.type === 'approvalPoll' ? actions[0] : undefined;
+
+/**
+ * What an approval ballot's indexes stand for: candidates, bids or a poll's options.
+ * @type {(proposal: Fields) => Fields[] | undefined}
+ */
+export const choicesOf = (proposal) =>
+  proposal.election?.candidates ?? roundOf(proposal)?.bids ?? approvalPollOf(proposal)?.options;
+
+/** @param {Fields} proposal */
+export const choiceNoun = (proposal) =>
+  proposal.election ? 'candidate' : roundOf(proposal) ? 'bid' : 'option';
+
+/** @type {(proposal: Fields, count: number) => string} such as `3 bids` */
+export const choiceCount = (proposal, count) =>
+  `${count} ${choiceNoun(proposal)}${count === 1 ? '' : 's'}`;
+
+/**
+ * Whether an election's vote opened, or would open, before protocol version 7. A receipt without
+ * its archive has no count of either kind.
+ * @param {Fields} proposal
+ */
+export function isCumulative(proposal) {
+  if (!proposal.election?.seats) return false;
+  if (!proposal.totalPower) return !hasRule(chain, 'hasApprovalVotes');
+  return hasPart(proposal, 'timeline') && !proposal.tally.approval;
+}
+
+/**
+ * The bids that a funding round pays, once its vote has passed.
+ * @type {(proposal: Fields) => Fields[]}
+ */
+export function winningBids(proposal) {
+  const round = roundOf(proposal);
+  if (!round) return [];
+  return [...(proposal.winners ?? [])].map((at) => ({ ...round.bids[at], asset: round.asset }));
+}
+
+const LABEL_BYTES_MAX = 64;
+
+/**
+ * Completes “The label …”, as `ProposalOption.check(approvalLabels:)` decides.
+ * @type {(label: string, earlier: string[]) => string | undefined}
+ */
+export function approvalLabelProblem(label, earlier) {
+  /** @param {string} text */
+  const folded = (text) => text.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+  if (!label) return 'is missing';
+  if (utf8(label).length > LABEL_BYTES_MAX) return `is longer than ${LABEL_BYTES_MAX} bytes`;
+  if (/^#|\p{Cc}/u.test(label)) return 'must be one line that does not start with #';
+  return earlier.map(folded).includes(folded(label)) ? 'is used twice' : undefined;
+}
+
+/** @type {(proposal: Fields, approved: number[]) => string | undefined} */
+export function approvalProblem(proposal, approved) {
+  const choices = choicesOf(proposal);
+  if (!choices || isCumulative(proposal)) return `Proposal ${proposal.id} is not an approval vote.`;
+  const noun = choiceNoun(proposal);
+  if (!approved.length) return `Tick at least one ${noun}, or vote No.`;
+  const isValid = approved.every(
+    (index, at) => index > (approved[at - 1] ?? -1) && index < choices.length,
+  );
+  return isValid ? undefined : `Name each ${noun} once, from 1 to ${choices.length}.`;
+}
+
+/** @type {(proposal: Fields, count: number) => string | false} */
+export const fewTicksWarning = ({ election }, count) =>
+  Boolean(election) &&
+  count < Math.min(election.seats, election.candidates.length) &&
+  `You tick ${count} for ${election.seats} seats, and vote against everyone else. Tick everyone you
+  accept, or seats may stay empty.`;
+
+/**
+ * Replaces `fewTicksWarning` in a cumulative election.
+ * @type {(proposal: Fields, count: number) => string | false}
+ */
+export const spreadWarning = ({ election: { threshold } }, count) =>
+  count < threshold &&
+  `You back fewer than ${threshold} candidates, but any ${threshold} members control the committee.
+  If most voters do the same, a minority can win control, or nobody is seated.`;
+
+/**
+ * The candidates with the most votes, for an appointment after a failed election. The API's
+ * `leaders` are only those who qualified.
+ * @type {(proposal: Fields) => string[]}
+ */
+export const leadingCandidates = ({ election: { candidates, seats } }) =>
+  [...candidates]
+    .filter(({ votes }) => BigInt(votes) > 0n)
+    .sort((one, other) => Number(BigInt(other.votes) - BigInt(one.votes)))
+    .slice(0, seats)
+    .map(({ account }) => account);
+
+/**
+ * Uses the profile's name, which is verified, rather than the account's label.
+ * @type {(proposal: Fields, address: string) => import('../session.js').Identity}
+ */
+export function candidateIdentity(proposal, address) {
+  /** @param {Fields} candidate */
+  const identify = ({ account, profile }) =>
+    profile?.name ? declaredIdentity(account, profile.name) : identityOf(account);
+  const own = identify(candidacyOf(proposal, address) ?? { account: address });
+  const name = nameKey(own.name ?? '');
+  const others = [...proposal.election.candidates].filter(({ account }) => account !== address);
+  if (others.some(({ account }) => resembles(account, address)))
+    return { ...own, warning: 'Another candidate has a similar address' };
+  const names = others.map(({ account, profile }) => profile?.name || identityOf(account).name);
+  const isCopied = name && names.some((each) => nameKey(each ?? '') === name);
+  return isCopied ? { ...own, warning: 'Another candidate has a similar name' } : own;
+}
+
+/**
+ * In the last fifth of the nominations, nobody is displaced and nobody can withdraw.
+ * @param {Fields} proposal
+ */
+export const areCandidatesLocked = ({ discussion }) => chainNow() >= discussion.revisableUntilMs;
+
+/**
+ * What a new candidate must deposit.
+ * @param {{candidates: {deposit: string}[]}} election
+ */
+export function minimumDeposit({ candidates }) {
+  const base = BigInt(chain.parameter('gov.depositBase'));
+  if (candidates.length < APPROVAL_OPTIONS_MAX) return base;
+  const displacing = candidates
+    .map(({ deposit }) => 2n * BigInt(deposit))
+    .reduce((least, each) => (each < least ? each : least));
+  return displacing > base ? displacing : base;
+}

@@ -3,7 +3,7 @@
 
 import { answers, byAnswer, countElection, countVote } from '../../client/index.js';
 import { capital, percent, ratioPercent } from '../text/format.js';
-import { expectsSecondCall } from './governance.js';
+import { choiceCount, choiceNoun, expectsSecondCall } from './governance.js';
 import { chain } from '../session.js';
 
 /** The answers that approval is measured against. */
@@ -35,12 +35,27 @@ function tallyWith({ tally, vetoCountsAsNo }, weight, answer) {
 }
 
 /**
+ * An approval vote's Yes is every ballot with a tick, so it says nothing about any one option.
+ * @param {Record<string, any>} proposal
+ */
+function optionsLine(proposal) {
+  const { votes, needed } = proposal.tally.approval;
+  const count = [...votes].filter((each) => BigInt(each) >= BigInt(needed)).length;
+  const least = proposal.election?.threshold ?? 1;
+  return {
+    id: 'options', name: 'At the line', isMet: count >= least, share: `${count}`,
+    of: choiceCount(proposal, votes.length), threshold: `${least} required`,
+    state: `${least - count} short`,
+  };
+}
+
+/**
  * The four lines: what each is about, where it stands as a part of 1, what it needs, whether that
  * is reached, and what is missing. With `isReduced`, the two lines of a second call instead.
- * An election adds its mandate.
+ * An approval vote has one line for its options, and a cumulative election adds its mandate.
  */
 function linesOf(proposal, votes, isReduced) {
-  const { totalPower, rules, election } = proposal;
+  const { totalPower, rules, election, tally: { approval } } = proposal;
   const total = BigInt(totalPower ?? 0);
   const voiced = nonAbstaining(votes);
   const line = (id, name, value, whole, ratio = rules[id]) => {
@@ -74,14 +89,14 @@ function linesOf(proposal, votes, isReduced) {
   return [
     { ...line('quorum', 'Quorum', voiced + votes.abstain, total),
       ...!rules.quorum.numerator && { name: 'Turnout', threshold: 'no quorum required' } },
-    line('approve', 'Approval', votes.yes, voiced),
-    line('minYes', 'Minimum support', votes.yes, total),
+    ...approval ? [optionsLine(proposal)] : [line('approve', 'Approval', votes.yes, voiced),
+      line('minYes', 'Minimum support', votes.yes, total)],
     ...proposal.vetoCountsAsNo ? [] : [{
       id: 'veto', name: 'Veto limit', isMet: 3n * votes.veto <= voiced,
       share: percent(votes.veto, voiced), of: 'non-abstaining votes',
       threshold: 'at most a third allowed', state: 'Exceeded',
     }],
-    ...election?.seats ? [mandateLine(countElection(proposal))] : [],
+    ...election?.seats && !approval ? [mandateLine(countElection(proposal))] : [],
   ];
 }
 
@@ -106,6 +121,7 @@ export function verdict(proposal, weight, given) {
     support: 'Not passing: approval is too low.',
     minYes: 'Not passing yet: too little stake has voted Yes.',
     veto: 'Not passing: more than a third voted Veto.',
+    options: `Not passing yet: too few ${choiceNoun(proposal)}s reach the line.`,
     mandate: 'Not passing yet: the leading candidates have too little support.',
   };
   const fact = given ? `With your ${capital(given)} vote, it would ${failing ? 'not ' : ''}pass.`
@@ -150,7 +166,8 @@ export const mainAnswer = (weights) =>
  * @typedef {object} HeadCount
  * @property {number} total
  * @property {Record<string, number>} answers a split ballot counts for each of its answers
- * @property {Map<string, number>} candidates by address
+ * @property {Map<string, number>} candidates by address, in a cumulative election
+ * @property {number[]} ticks by option, in an approval vote
  * @property {{yes: number, no: number}[]} options who ranks each above and below None
  */
 
@@ -158,7 +175,7 @@ export const mainAnswer = (weights) =>
  * How many accounts made each choice. A representative counts once, whatever it received.
  * @type {(proposal: Record<string, any>, ballots: Record<string, any>[]) => HeadCount}
  */
-export function headCount({ options, vetoCountsAsNo }, ballots) {
+export function headCount({ options, tally, vetoCountsAsNo }, ballots) {
   const distinct = [...new Map(ballots.map((each) => [each.voter, each])).values()];
   const count = (test) => distinct.filter(test).length;
   const candidates = new Map();
@@ -167,6 +184,8 @@ export function headCount({ options, vetoCountsAsNo }, ballots) {
   }
   return {
     total: distinct.length, candidates,
+    ticks: (tally?.approval?.votes ?? []).map((_, index) =>
+      count(({ approved }) => approved?.includes(index))),
     answers: byAnswer((answer) => count(({ weights }) =>
       weights[answer] || (vetoCountsAsNo && answer === 'no' && weights.veto))),
     options: (options ?? []).map((_, index) => ({

@@ -1,6 +1,7 @@
 // Reads a list as payments, or as people to invite.
 
 import { addressBytes } from '../../client/index.js';
+import { approvalLabelProblem } from '../governance/governance.js';
 import { book, chain } from '../session.js';
 import { inUnits } from '../text/format.js';
 import { isAddress, isEmail } from './cells.js';
@@ -13,12 +14,33 @@ const REQUIRED = ['address', 'amount'];
 
 export const nativeAsset = () => ({ asset: 0, symbol: chain.symbol, decimals: chain.decimals });
 
+/** The most assets that a screen lists. */
+export const ASSETS_MAX = 500;
+
+/**
+ * Lets a list write the user token `usdc-1` as `usdc`, while no other asset has that symbol.
+ * @template {Unit & {asset: number}} Asset
+ * @param {Asset[]} assets
+ * @param {Unit[]} all of the chain's assets, up to `ASSETS_MAX`
+ */
+export function withShortSymbols(assets, all) {
+  if (all.length >= ASSETS_MAX) return assets;
+  /** @param {Unit} unit */
+  const short = ({ symbol }) => symbol.toLowerCase().replace(/-\d+$/, '');
+  const aliases = assets.filter((unit) => {
+    const namesakes = [chain, ...all].filter((each) => short(each) === short(unit));
+    return namesakes.length === 1 && namesakes[0].symbol === unit.symbol;
+  });
+  return [...assets, ...aliases.map((unit) => ({ ...unit, symbol: short(unit) }))];
+}
+
 /**
  * Positive amounts for distinct accounts and assets, in the order of the file.
  * @param {import('./account-list.js').AccountList} list
  * @param {(Unit & {asset: number})[]} assets the first applies to rows that name none
+ * @param {boolean} [keepsRepeats] whether every row is a payment of its own
  */
-export function listPayments(list, assets) {
+export function listPayments(list, assets, keepsRepeats = false) {
   const [hasAddresses, hasAmounts] = REQUIRED.map((role) => list.table.columns.includes(role));
   /** @param {import('./csv.js').Row} row */
   const unitOf = (row) =>
@@ -32,7 +54,7 @@ export function listPayments(list, assets) {
     const amount = (hasAmounts && list.attempt(row, () => list.amount(row, unit))) || 0n;
     if (!recipient) continue;
     const { asset } = unit;
-    const id = `${recipient} ${asset}`;
+    const id = keepsRepeats ? `${row.line}` : `${recipient} ${asset}`;
     const first = payments.get(id);
     if (!first) payments.set(id, { line: row.line, recipient, asset, amount: String(amount) });
     else if (list.options.sumDuplicates) first.amount = String(BigInt(first.amount) + amount);
@@ -44,6 +66,25 @@ export function listPayments(list, assets) {
   }
   list.finish();
   return [...payments.values()];
+}
+
+/**
+ * A funding round's bids, which the file's names label. An account can have several.
+ * @param {import('./account-list.js').AccountList} list
+ * @param {(Unit & {asset: number})[]} assets the first applies to rows that name none
+ */
+export function listBids(list, assets) {
+  const payments = listPayments(list, assets, true);
+  const names = listNames(list);
+  const bids = payments.map((each) => ({ ...each, label: names.get(each.line) ?? '' }));
+  const labels = bids.map(({ label }) => label);
+  for (const [index, { line, label, asset }] of bids.entries()) {
+    const problem = approvalLabelProblem(label, labels.slice(0, index));
+    if (problem) list.problems.push({ line, text: `the bid’s name ${problem}` });
+    if (asset !== bids[0].asset) list.problems.push({ line, text: 'a round pays only one asset' });
+  }
+  list.finish();
+  return bids;
 }
 
 /**

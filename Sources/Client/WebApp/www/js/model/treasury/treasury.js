@@ -1,6 +1,7 @@
 // The treasury's cash flow, commitments and remaining outflow limits.
 
 import { isRanked, optionsOf } from '../../client/index.js';
+import { roundOf, winningBids } from '../governance/governance.js';
 import { DAY_MS, utcDay } from './statements.js';
 import { fundingOf, totalAmount } from './streams.js';
 
@@ -59,10 +60,11 @@ function actionOutflows(action) {
 }
 
 /**
- * The most that a passed proposal takes from the treasury. Only a winning option counts.
+ * The most that a passed proposal takes from the treasury. Only winning options count.
  * @type {(proposal: Fields) => Fields[]}
  */
 export function outflowsOf(proposal) {
+  if (roundOf(proposal)) return sumByAsset(winningBids(proposal));
   const chosen = isRanked(proposal) ? optionsOf(proposal)[proposal.winner] : proposal;
   return sumByAsset(chosen?.actions.flatMap(actionOutflows) ?? []);
 }
