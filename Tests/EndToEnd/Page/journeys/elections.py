@@ -1,11 +1,4 @@
-"""An election from its proposal to the archive, with an audit of each screen.
-
-With $RECORD_VECTORS set, the test rewrites election-vectors.json for the unit tests.
-"""
-
-import json
-import os
-from pathlib import Path
+"""An election from its proposal to the archive, with an audit of each screen."""
 
 from audit import Audit
 from debate import Debate
@@ -24,6 +17,8 @@ STATEMENT = (
 
 
 class Election(Debate):
+    REFUND = "whether you win or not"
+
     def __init__(self, browser: Browser, net: Devnet) -> None:
         super().__init__(browser, net)
         self.audit = Audit(browser)
@@ -59,6 +54,7 @@ class Election(Debate):
         self.see("nomination-task", "Nominations open")
         browser.tap("Stand")
         self.see("nominations", "Another candidate has a similar name")
+        browser.wait(self.REFUND)
         self.put({"stand.name": "Alice", "stand.statement": "Open books."})
         self.click("Review candidacy")
         self.confirm("candidacy-review", "Open books.", "You are a candidate")
@@ -76,31 +72,38 @@ class Election(Debate):
     def vote(self) -> None:
         browser = self.browser
         self.skip_to("voting")
-        self.cli("gov vote 1 --for bob=40%,carol=30%,dave=30% --from validator1")
-        browser.wait("Projected winner")
+        self.cli("gov vote 1 --for alice,bob,carol,dave --from validator1")
+        browser.wait("Tie for the last seat")
         browser.tap("Review vote")
         browser.wait_for_mistake("at least one")
         browser.tap("“Alice”", "input")
-        for text in ("You back fewer than 2", "Would gain a seat", "Would lose a seat"):
-            browser.wait(text, ".preview")
-        browser.fill("“Bob”", " ")
-        browser.wait("50% of your votes")
-        browser.press("Split unevenly")
-        browser.replace("Points for “Alice”", "3")
-        self.see("ballot", "75% of your votes")
+        browser.wait("You tick 1 for 3 seats", ".preview")
+        for name in "Bob", "Carol", "B0b":
+            browser.fill(f"“{name}”", " ")
+        browser.wait("You have ticked 4 of 5", ".preview")
+        assert "seats" not in browser.text(".preview")
+        assert "Veto" not in browser.text("#ballot")
+        self.see("ballot", "Tick everyone you accept")
         browser.press("Review vote")
-        self.confirm("ballot-review", "Vote for candidates", "Vote recorded")
-        browser.go("#/proposals/1", "You voted 25% for")
-        self.see("projection", "Tie for the last seat")
-        self.record("election", "1?proof=1")
-        self.record("allocations", "1/votes?proof=1")
+        self.confirm("ballot-review", "Vote for 4 candidates", "Vote recorded")
+        browser.go("#/proposals/1", "You voted for")
+        self.see("projection", "3 of 3 seats filled")
+        for text in "No seat left", "Below the line":
+            browser.wait(text, "#ballot")
+        browser.go(f"#/accounts/{self.net.address('alice')}", "Ticked 4")
+        browser.go("#/proposals", "You voted for 4 candidates")
+        browser.go("#/proposals/1", "You voted for “")
         self.click("All ballots")
         self.see("election-ballots", "Of which delegated")
         self.compare_export("gov votes 1", "ballots-1.csv")
 
-    def seat_the_winners(self) -> None:
+    def read_the_result(self) -> None:
         self.skip_to("queued")
-        self.see("election-result", "the weakest such group has")
+        self.see("election-result", "Petition to reopen the vote")
+        assert "ratif" not in self.browser.text()
+        self.seat_the_winners()
+
+    def seat_the_winners(self) -> None:
         self.skip_to("executed")
         equal(self.browser.text(".candidates").count("Seated"), 3)
         self.click("Claim candidate deposit")
@@ -109,7 +112,6 @@ class Election(Debate):
         self.see("archived-election", "Archived proposal")
         self.browser.wait("Unverified: voter counts and thresholds.")
         self.browser.wait("Unverified: votes per candidate.")
-        self.record("archivedElection", "1?proof=1")
 
     def reappoint(self) -> None:
         """an appointment replaces the board, and needs a new term"""
@@ -125,7 +127,7 @@ class Election(Debate):
         self.confirm("appointment-review", "Joins", "Proposal submitted")
 
     def change_the_threshold(self) -> None:
-        """an irregular election costs no more, but announces its ratification"""
+        """an election that changes the structure costs no more, and needs no ratification"""
         browser = self.browser
         tracks = {each["track"]: int(each["deposit"]) for each in self.get("gov/kinds")["tracks"]}
         browser.go("#/propose/election", "Nomination period")
@@ -137,18 +139,18 @@ class Election(Debate):
         assert browser.run("return document.getElementById('0.term').validity.valueMissing")
         self.put({"0.term": "0d"})
         self.click("Review proposal")
-        self.confirm("irregular-review", "would not be regular", "Proposal submitted")
+        self.confirm("structure-review", "Each motion needs 3 approvals", "Proposal submitted")
         equal(int(self.get("gov/proposals/3")["deposit"]["required"]), tracks["people"])
         for account in "bob", "carol", "dave":
             self.cli(f"gov stand 3 --from {account}")
         browser.go("#/proposals/3", "See proposal 2")
-        self.see("irregular-election", "would not be regular")
         browser.leave()
         self.net.skip(1)
         wait_for("the vote", lambda: self.get("gov/proposals/3")["status"] == "voting")
         browser.open(f"{self.net.page}/#/proposals/3", "Review vote")
-        self.see("irregular-ballot", "A Yes/No vote on the winners opens when the timelock ends")
-        assert "restructure" not in browser.text()
+        self.see("structure-ballot", "0 of 3 seats filled")
+        assert "restructure" not in browser.text() and "ratif" not in browser.text()
+        self.cli("gov vote 3 --for bob,dave --from alice")
 
     def delegate_to_the_board(self) -> None:
         """delegating votes to an elected committee gets a warning"""
@@ -171,17 +173,31 @@ class Election(Debate):
         self.net.skip(1)
         wait_for("the vote", lambda: self.get("gov/proposals/4")["status"] == "voting")
         self.cli("gov vote 4 --for ada,ben,cleo,dora,emil --from validator1")
-        browser.open(f"{self.net.page}/#/proposals/4", "Choose up to 5 of 9")
+        browser.open(f"{self.net.page}/#/proposals/4", "You can tick more than the 5 seats")
         equal(browser.text().count("Lindberg"), 9)
-        browser.wait("divided equally among those you choose")
-        equal(browser.text(".candidates").count("20% · 1 voter"), 5)
+        browser.wait("Each tick gets your whole voting power")
+        equal(browser.text(".candidates").count("· 1 voter"), 5)
         for name in names[1:6]:
             browser.tap(f"“{name}", "input")
-        self.see("five-of-nine", "20% of your votes")
+        self.see("five-of-nine", "You have ticked 5 of 9")
         browser.check_height(2_500, with_user_text=True)
         browser.tap("Review vote")
         self.see("five-of-nine-review", "Signing account")
         browser.check_first_screen()
+
+    def appoint_the_leaders(self) -> None:
+        """a failed election offers its leaders as an appointment that can be edited"""
+        browser = self.browser
+        equal(self.get("gov/proposals/3")["status"], "rejected")
+        browser.go("#/proposals/3", "Nobody was seated")
+        self.see("failed-election", "Reaches the line")
+        self.click("Propose to appoint the leaders")
+        self.see("leaders-form", "Required approvals")
+        members = [self.value(f"0.members.{row}.") for row in range(3)]
+        equal(members, [self.net.address("bob"), self.net.address("dave"), ""])
+        self.put({"0.members.2.": self.net.address("erin"), "0.term": "365d"})
+        self.click("Review proposal")
+        self.confirm("leaders-review", "Appoint the leaders of election 3", "Proposal submitted")
 
 
 def tell() -> None:
@@ -192,17 +208,15 @@ def tell() -> None:
                 story.call_the_election,
                 story.nominate,
                 story.vote,
-                story.seat_the_winners,
+                story.read_the_result,
                 story.reappoint,
                 story.change_the_threshold,
                 story.delegate_to_the_board,
                 story.choose_five_of_nine,
+                story.appoint_the_leaders,
             )
         )
         equal(story.audit.faults, [])
-    if os.environ.get("RECORD_VECTORS"):
-        path = Path(__file__).parents[1] / "vectors/election-vectors.json"
-        path.write_text(json.dumps(story.vectors, indent=1, sort_keys=True) + "\n")
     step("done")
 
 

@@ -1,4 +1,4 @@
-"""Holders ratify an elected board, and hold its payroll, which then executes exactly once.
+"""Holders elect a board, and hold its payroll, which then executes exactly once.
 
 $SCREENSHOTS may name a directory for pictures of each screen.
 """
@@ -22,7 +22,7 @@ SETTINGS = (
     *(f"gov.{track}Confirm=10m" for track in ("people", "spendSmall")),
     "staking.unbonding=7d",
 )
-ELECTION, RATIFICATION, SUSPENSION, OLDER, NEWER, RACED, LATE, GRANT, LAST = range(1, 10)
+ELECTION, SUSPENSION, OLDER, NEWER, RACED, LATE, GRANT, LAST = range(1, 9)
 PAYROLL, RENT, RAID, SECOND_RAID, RACE, TRIP, MILESTONE = range(1, 8)
 SWITCH = """
 const { accounts, actAs } = await import('./js/model/session.js');
@@ -121,27 +121,9 @@ class Harbour(Story):
         for name in "alice", "bob", "carol":
             self.cli(f"gov stand {ELECTION} --name {name.title()} --from {name}")
         self.skip(1, ELECTION, "voting")
-        self.cli(f"gov vote {ELECTION} --for alice=48%,bob=48%,carol=4% --from validator1")
+        self.cli(f"gov vote {ELECTION} --for alice,bob,carol --from validator1")
         self.skip(1, ELECTION, "queued")
         self.restore(self.net.page, "dave")
-
-    def ratify(self) -> None:
-        """holders see a small winner, and demand a ratification"""
-        browser = self.browser
-        self.open("", "unless holders demand a ratification")
-        self.open(f"proposals/{ELECTION}", "A seat was won with only 3.8%")
-        self.audit.inspect("oversight-winners", "can demand a Yes/No vote on these winners")
-        browser.press("Demand a ratification")
-        browser.wait("The winners are seated only if a Yes/No vote on them passes")
-        sign(browser, "Petition signed")
-        self.cli(f"gov petition reopen {ELECTION} --from erin")
-        browser.go(f"#/proposals/{ELECTION}", "Holders have demanded a ratification")
-        self.skip(2, RATIFICATION, "voting")
-        self.open(f"proposals/{RATIFICATION}", "It needs no quorum")
-        self.audit.inspect("oversight-ratification", "opened automatically")
-        assert "Veto" not in browser.text("#ballot")
-        self.cli(f"gov vote {RATIFICATION} yes --from validator1")
-        self.skip(1, RATIFICATION, "queued")
         self.skip(2, ELECTION, "executed")
         self.board = self.get("committees?elected=1")["items"][0]["address"]
         self.cli(f"send {self.board} 100alt --from alice")
@@ -411,7 +393,7 @@ def main() -> None:
     with visit(*SETTINGS, rules="dev") as (browser, net):
         story = Harbour(browser, net)
         long = story.pay_milestone, story.suspend
-        quick = story.elect, story.ratify, story.approve, story.object
+        quick = story.elect, story.approve, story.object
         held = story.meet_omissions, story.hold, story.execute
         objections = (
             story.object_as_multisig,

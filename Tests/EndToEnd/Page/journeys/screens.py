@@ -277,6 +277,7 @@ class Tour:
                 f"do/cancel?id={DRAFT}": "Withdraw your proposal",
                 f"do/rank?id={ELECTION}&ranks=1,2,3": "Vote by ranking",
                 f"do/elect?id={SPEND}&shares=<nora>-10000": "is not an election",
+                f"do/tick?id={SPEND}&for=1": "is not an approval vote",
                 f"do/vote?id={SPEND}&answer=yes": "Vote Yes",
                 "do": "Cannot load this page",
             }

@@ -1,4 +1,4 @@
-// Elections: the count, ballots, the light client's checks and the screens.
+// Elections, mostly cumulative ones: the count, ballots, the light client's checks and the screens.
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
@@ -8,9 +8,8 @@ import { recorded, verify } from '../support/recorded.mjs';
 const { addressText } = await module('client/address');
 const { digest, toHex, utf8 } = await module('client/bytes');
 const { allocationProblem, sharesFrom } = await module('client/governance/counting');
-const { minimumDeposit, withBallot } = await module('model/governance/election');
 const { splitStorageCosts } = await module('components/costs');
-const { candidateRefund, hasVacancyFilledBy, isRestructuredBy } = await module(
+const { candidateRefund, hasVacancyFilledBy, isRestructuredBy, minimumDeposit } = await module(
   'model/governance/governance',
 );
 const { countElection } = await module('client/governance/counting');
@@ -19,7 +18,10 @@ const { Lie } = await module('client/light/result');
 const { accounts, chain, learnCommittees } = await module('model/session');
 const { verdict } = await module('model/governance/tally');
 const { claimsOf } = await module('model/transactions/pending');
-const { candidateList, electionResult } = await module('components/election');
+const cumulative = await module('components/cumulative');
+const { candidateList } = cumulative;
+const { electionResult } = await module('components/election');
+const { approvalResults } = await module('components/results');
 const { proposalWarnings, seatingNotices } = await module('components/proposals');
 const { loadTasks, taskList } = await module('components/tasks');
 
@@ -189,7 +191,7 @@ test('a result leads with the winners, and a failure offers an appointment', () 
     const proposal = { ...election([50, 90, 0, 70], ['Ada', 'Bob', 'Cleo', 'Dan']), id: 4, status };
     proposal.election.name = 'board';
     proposal.petitions = { reopen: { open: true } };
-    return electionResult({ proposal, seating: { sitting: board() } });
+    return electionResult({ proposal, cumulative, seating: { sitting: board() } });
   };
   assert.match(mainText(result('queued')), /Winners.*Bob.*Dan.*Ada.*has 12%/);
   assert.match(markup(result('queued')), new RegExp(`Joins.*${people[3]}.*Leaves.*=reopen`, 's'));
@@ -285,20 +287,6 @@ test('points become shares that the ledger accepts', () => {
     assert.match(problem(shares(weights)), /add up/);
 });
 
-test('a projection replaces the voter’s ballot, or their part of a representative’s', () => {
-  const earlier = { power: '31', allocation: shares([5_000, 5_000]) };
-  const votes = (weight) =>
-    withBallot(
-      election([50, 50, 0]),
-      { power: '31', lent: [], ...weight },
-      shares({ 2: 10_000 }),
-    ).election.candidates.map((each) => Number(each.votes));
-  assert.deepEqual(votes({}), [50, 50, 31]);
-  assert.deepEqual(votes({ ballot: { power: '31' }, lent: [earlier] }), [50, 50, 31]);
-  assert.deepEqual(votes({ ballot: earlier, cappedPower: '9' }), [34, 35, 9]);
-  assert.deepEqual(votes({ lent: [earlier] }), [34, 35, 31]);
-});
-
 test('a full list doubles the deposit, which is claimable only after the end', () => {
   chain.parameters = [{ name: 'gov.depositBase', value: '100' }];
   assert.deepEqual(
@@ -359,7 +347,7 @@ test('a forged allocation contradicts its proof', async () => {
 test('a bare receipt shows who was seated, and no count', () => {
   const { candidates } = recorded('archivedElection').election;
   const text = mainText(
-    candidateList(recorded('archivedElection', { archive: undefined, election: { candidates } })),
+    approvalResults(recorded('archivedElection', { archive: undefined, election: { candidates } })),
   );
   assert.equal(text.match(/Seated/g).length, 3);
   assert.doesNotMatch(text, /Yes votes|Tie/);
@@ -373,7 +361,7 @@ test('a review does not count a candidate’s deposit as storage', () => {
   assert.equal(splitStorageCosts(events, transaction, { depositAccount: to }).deposit, 3n);
 });
 
-test('Home warns 45 days before a term ends, unless a membership vote is under way', async (context) => {
+test('Home warns 80 days before a term ends, unless a membership vote is under way', async (context) => {
   accounts.push({ id: 'a', address: people[0] });
   chain.protocolVersion = 5;
   context.after(() => {
@@ -394,8 +382,8 @@ test('Home warns 45 days before a term ends, unless a membership vote is under w
     deposit: { missing },
     actions: [{ type: 'electCommittee', name }],
   });
-  assert.equal(await warns(44), true);
-  assert.equal(await warns(46), false);
+  assert.equal(await warns(79), true);
+  assert.equal(await warns(81), false);
   assert.equal(await warns(10, vote('draft', 'board')), false);
   assert.equal(await warns(10, vote('voting', 'council')), true);
   assert.equal(await warns(10, vote('deposit', 'board', '1')), true);

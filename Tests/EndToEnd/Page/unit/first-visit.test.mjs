@@ -133,8 +133,8 @@ test('a test wallet that cannot take part in any open vote is offered a poll', a
   await session.actAs(await keepKey('Test wallet', newSeed(), { testChain: chain.genesisHash }));
   const text = (power) =>
     mainText(taskList([{ owner: session.me, votes: [{ mine: { power, ballot: {} } }] }]));
-  assert.match(text('0'), /sample poll/);
-  assert.doesNotMatch(text('1'), /sample poll/);
+  assert.match(text('0'), /sample vote/);
+  assert.doesNotMatch(text('1'), /sample vote/);
 });
 
 test('the test wallet promises no more stake than it shows, and its amounts add up', () => {

@@ -7,7 +7,7 @@ import { recorded, verify } from '../support/recorded.mjs';
 
 const { Lie } = await module('client/light/result');
 const ranking = await module('client/governance/ranking');
-const { intents, labelledRanking } = await module('components/intents');
+const { intents, labelledBallot } = await module('components/intents');
 const deeds = await module('screens/deeds');
 const { effect } = await module('screens/proposal');
 const { proposalList } = await module('components/cards');
@@ -137,7 +137,7 @@ test('closing gaps and rejecting the rest keep the voter’s order', () => {
 test('a co-signer sees labels only from the content that the ballot names', async () => {
   const text = async (contentHash) =>
     mainText(
-      await labelledRanking({ type: 'castRanking', proposal: 2, contentHash, ranks: [3, 1, 3, 2] }),
+      await labelledBallot({ type: 'castRanking', proposal: 2, contentHash, ranks: [3, 1, 3, 2] }),
     );
   assert.match(await text(proposal.contentHash), /accept“Crew”You reject“Carol” and “Wait a year”/);
   assert.match(await text('00'.repeat(32)), /Cannot match/);
