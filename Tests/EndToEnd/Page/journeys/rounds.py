@@ -52,7 +52,7 @@ class Round(Debate):
         browser = self.browser
         self.cli("stake delegate validator1 200000alt --from alice")
         self.cli("stake delegate validator1 1000alt --from bob")
-        self.cli("gov represent add validator1 --from alice")
+        self.cli("gov represent add validator1=100% --from alice")
         self.restore(self.net.page, "alice")
         browser.go("#/propose/round", "Stream period")
         self.put({"title": "Spring projects", "0.budget": "2000", "discuss": "1d"})
@@ -92,8 +92,9 @@ class Round(Debate):
         for text in MARKUP, self.recipients[27], "No on the other 22 bids":
             browser.wait(text)
         self.confirm("round-ballot-review", "Vote for 6 bids", "Vote recorded")
-        equal(self.get(f"gov/proposals/{ROUND}")["tally"]["approval"]["winners"], [0, 1, 2, 26])
-        browser.go("#/proposals", "4 of 28 bids funded, 700 ALT left")
+        count = self.get(f"gov/proposals/{ROUND}")["tally"]["approval"]
+        equal(count["winners"], [0, 1, 2, 4, 26])
+        browser.go("#/proposals", "5 of 28 bids funded, 200 ALT left")
         self.see("round-card", "You voted for 6 bids")
         browser.go(f"#/ballots/{ROUND}", "Of which delegated")
         self.compare_export(f"gov votes {ROUND}", f"ballots-{ROUND}.csv")
@@ -102,14 +103,14 @@ class Round(Debate):
         browser = self.browser
         self.skip_to(ROUND, "queued", "Does not fit the budget")
         browser.go("#/treasury", "Spring projects")
-        browser.wait("3,300 ALT")
-        self.skip_to(ROUND, "executed", "The treasury funded 4 of 28 bids, with 3,300 ALT")
-        self.see("round-result", "700 ALT left")
-        equal(browser.text(".choices").count("Funded"), 4)
+        browser.wait("3,800 ALT")
+        self.skip_to(ROUND, "executed", "The treasury funded 5 of 28 bids, with 3,800 ALT")
+        self.see("round-result", "200 ALT left")
+        equal(browser.text(".choices").count("Funded"), 5)
         assert "Yes" not in browser.text(".result")
         browser.go(f"#/statements/{self.recipients[26]}", "2,700")
         self.see("round-statement", "Spring projects")
-        browser.go("#/report", "3,000")
+        browser.go("#/report", "3,500")
         self.see("round-report", "Spring projects")
 
     def hold_a_poll(self) -> None:

@@ -45,8 +45,8 @@ test('a head count never looks complete or verified unless its ballots are', () 
 
 test('an election shows head counts beside stake, and folds the statements', () => {
   const text = mainText(candidateList(recorded('election'), recorded('allocations').items));
-  assert.match(text, /“Bob”[^“]* ALT \([\d.]+%\) · 2 voters/);
-  assert.match(text, /“Carol”[^“]* ALT \([\d.]+%\) · 1 voter /);
+  assert.match(text, /“Bob”[^“]* [\d.]+% · [\d,]+ ALT · 2 voters/);
+  assert.match(text, /“Carol”[^“]* [\d.]+% · [\d,]+ ALT · 1 voter /);
   assert.doesNotMatch(text, /I publish minutes/);
 });
 

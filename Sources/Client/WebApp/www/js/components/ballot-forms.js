@@ -203,7 +203,7 @@ export function approvalForm(page) {
   return checklist(page, {
     legend: `Tick ${proposal.election ? 'everyone' : `every ${noun}`} you accept`,
     help: `${isLimited ? `You can tick more than ${beyond}. ` : ''}Each tick gets your whole voting
-      power, and an empty box counts as No.`,
+      power, and an empty box counts as No. A winner’s bar must reach the line.`,
     support: (index) => choiceSupport(proposal, heads, index),
     problem: (ticked) => approvalProblem(proposal, ticked),
     warning: (ticked) => fewTicksWarning(proposal, ticked.length),

@@ -164,14 +164,15 @@ export function bidWarnings(proposal, indexes) {
   /** @type {number[]} */
   const payable = proposal.status === 'queued' ? proposal.winners : [...round.bids.keys()];
   const runs = (indexes ?? payable).map((index) => ({
-    name: [`${index + 1}. `, userText(round.bids[index].label)],
+    number: index + 1,
     ...proposal.optionDryRuns?.[index],
   }));
   const failed = runs.filter(({ error, falseGuard }) => error ?? falseGuard);
   const unused = runs.filter(({ unknownRecipients }) => unknownRecipients?.length);
   /** @param {Fields} run */
-  const failure = ({ name, error, falseGuard }) => [
-    name,
+  const failure = ({ number, error, falseGuard }) => [
+    `${number}. `,
+    userText(round.bids[number - 1].label),
     `: ${nodeText((error ?? falseGuard).message)}`,
   ];
   return [
@@ -185,8 +186,8 @@ export function bidWarnings(proposal, indexes) {
     unused.length > 0 &&
       caution(
         'care',
-        'Check the addresses of these bids, which have never been used.',
-        series(unused.map(({ name }) => name)),
+        'Check the addresses that have never been used.',
+        [unused.length > 1 ? 'See bids ' : 'See bid ', series(unused.map(({ number }) => number)), '.'],
       ),
   ];
 }

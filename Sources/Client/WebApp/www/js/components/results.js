@@ -332,7 +332,7 @@ export function choiceSupport(proposal, heads, index) {
 }
 
 /** @param {Fields} proposal */
-export function lineText(proposal) {
+function lineText(proposal) {
   const { approve, minYes } = proposal.rules;
   const least = minYes.numerator > 0 ? `, and ${ratioPercent(minYes)} of eligible stake` : '';
   return [
@@ -391,7 +391,7 @@ function approvalOutcome(proposal) {
       small([
         `${capital(choiceNoun(proposal))}s `,
         series(tied.map((index) => index + 1)),
-        ' are tied, so the one that is listed first goes first.',
+        ' are tied, so the order of the list decides.',
       ]);
   return [
     paragraph(bold(sure(source(proposal), summary))),

@@ -328,7 +328,7 @@ export const bidPeriod = ({ over }) => Number(over) > 0 && ` over ${exactDuratio
  */
 function bidTable(proposal) {
   const { asset, budget, bids } = roundOf(proposal);
-  const rows = html`<div class="payouts">${table([
+  const rows = html`<div class="payouts bids">${table([
     ['Bid', (bid) => html`<span><b>${bid.number}. ${userText(bid.label)}</b><br>
       ${inFull(bid.recipient)}</span>`],
     ['Amount', (bid) => html`<span>${amountOf(bid.amount, asset)}${bidPeriod(bid)}</span>`, 'n'],
