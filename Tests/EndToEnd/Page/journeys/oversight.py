@@ -11,7 +11,7 @@ from harness.browser import Browser
 from harness.devnet import Devnet
 from harness.expect import equal, wait_for
 from harness.steps import play, step
-from story import short, sign, visit
+from story import short, visit
 
 VOTE_HOURS = 30  # Over a day, so that objectors can have two suspensions to support.
 SETTINGS = (

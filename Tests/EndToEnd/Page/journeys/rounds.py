@@ -134,7 +134,7 @@ class Round(Debate):
         self.confirm("poll-ballot-review", "Vote for 2 options", "Vote recorded")
         browser.go(f"#/do/tick?id={POLL}&for=1,4", "from 1 to 3")
         self.skip_to(POLL, "queued", "options chosen")
-        self.skip_to(POLL, "executed", "It has nothing to execute")
+        self.skip_to(POLL, "executed", "“Fair” and “2” won the poll")
         self.see("poll-result", "Below the line")
 
     def read_the_archive(self) -> None:

@@ -100,7 +100,10 @@ test('a ballot may tick more than the seats, and is warned of fewer', () => {
   for (const approved of [[], [4], [-1], [1, 1], [1, 0], [Number.NaN]])
     assert.ok(approvalProblem(election(), approved), `${approved}`);
   const warns = (proposal, count) => Boolean(fewTicksWarning(proposal, count));
-  assert.deepEqual([warns(election(), 2), warns(election(), 3), warns(round(), 1)], [true, false, false]);
+  assert.deepEqual(
+    [warns(election(), 2), warns(election(), 3), warns(round(), 1)],
+    [true, false, false],
+  );
 });
 
 test('a failed election’s leaders need not have qualified, but need a vote', () => {
@@ -154,7 +157,10 @@ test('an account can have several bids, but each needs its own name', () => {
     const rows = names.map((name) => `${name},${people[0]},5\n`).join('');
     return listBids(new AccountList(`name,address,amount\n${rows}`), [nativeAsset()]);
   };
-  assert.deepEqual(read('Roof', 'Pier').map(({ label }) => label), ['Roof', 'Pier']);
+  assert.deepEqual(
+    read('Roof', 'Pier').map(({ label }) => label),
+    ['Roof', 'Pier'],
+  );
   assert.throws(() => read('Roof', 'roof'), /line 3: the bid’s name is used twice/);
   assert.throws(() => read('Roof', ''), /line 3: the bid’s name is missing/);
   assert.throws(() => read('é'.repeat(33)), /longer than 64 bytes/);

@@ -106,11 +106,12 @@ export function rankingForm(page) {
     if (isBlank) throw new Mistake('rank0', PROBLEM);
     location.hash = `#/${reviewPath(places)}`;
   });
+  const rejectAll = link(reviewPath(blank), 'Reject all', 'button plain no');
   // Without `novalidate`, an error that another menu has fixed would still block the form.
   return html`<form class="stack" novalidate @submit="${submit}">${rankMenus(page, places)}
     <div class="preview" aria-live="polite">${!isBlank && preview(data, ranksOf(places))}</div>
     <button class="button">Review vote</button></form>
-    ${voteLinks(page, ['abstain', 'veto'], link(reviewPath(blank), 'Reject all', 'button plain no'))}`;
+    ${voteLinks(page, ['abstain', 'veto'], rejectAll)}`;
 }
 
 // MARK: Lists to tick

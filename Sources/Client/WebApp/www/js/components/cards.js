@@ -95,7 +95,7 @@ function standing(proposal) {
     ? badge(sure(proposal, 'Passes unless opposed'), 'care')
     : badge(sure(proposal, brief), failing ? '' : 'yes');
   if (tally.approval) {
-    const summary = ['So far, ', approvalSummary(proposal)];
+    const summary = ['Projected: ', approvalSummary(proposal)];
     return { state, failing, chart: capacityBar(proposal), summary };
   }
   if (election) {

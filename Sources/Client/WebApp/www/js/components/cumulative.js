@@ -138,8 +138,8 @@ export function ratificationStatus(proposal) {
   }
   return (
     proposal.status === 'queued' &&
-    paragraph(`Until the timelock ends, holders with ${chain.lacks(ratification.needed)}, which is 3%
-      of the voting power, can demand a Yes/No vote on these winners.`)
+    paragraph(`Until the timelock ends, holders with ${chain.lacks(ratification.needed)}, which is
+      3% of the voting power, can demand a Yes/No vote on these winners.`)
   );
 }
 

@@ -201,8 +201,8 @@ function ownCandidacy(page, deposit) {
       command: `gov stand ${proposal.id} --withdraw`,
       done: 'Candidacy withdrawn',
     });
-  const hint = `With ${APPROVAL_OPTIONS_MAX} candidates, a newcomer can displace the smallest deposit by
-    doubling it. A higher deposit wins no votes.`;
+  const hint = `With ${APPROVAL_OPTIONS_MAX} candidates, a newcomer can displace the smallest
+    deposit by doubling it. A higher deposit wins no votes.`;
   return [
     html`<h3>You are standing</h3>`,
     paragraph([

@@ -184,11 +184,11 @@ export function bidWarnings(proposal, indexes) {
         paragraphs(failed.map(failure)),
       ),
     unused.length > 0 &&
-      caution(
-        'care',
-        'Check the addresses that have never been used.',
-        [unused.length > 1 ? 'See bids ' : 'See bid ', series(unused.map(({ number }) => number)), '.'],
-      ),
+      caution('care', 'Check the addresses that have never been used.', [
+        unused.length > 1 ? 'See bids ' : 'See bid ',
+        series(unused.map(({ number }) => number)),
+        '.',
+      ]),
   ];
 }
 

@@ -516,6 +516,11 @@ export function effects(proposal, named = nameOnly) {
   const actions = proposal.actions.map(withOwnTexts);
   if (isRanked(proposal)) return [choiceText(proposal)];
   if (!hasPart(proposal, 'text')) return ['This node lacks this proposal’s text and actions.'];
+  const options = approvalPollOf(proposal)?.options;
+  if (options && proposal.status === 'executed') {
+    const labels = proposal.winners.map((index) => userText(options[index].label));
+    return [[series(labels), ' won the poll. It has no on-chain effect.']];
+  }
   const won = proposal.status === 'executed' ? winningBids(proposal) : [];
   if (won.length) {
     return [html`The treasury funded ${won.length} of ${roundOf(proposal).bids.length} bids, with

@@ -150,9 +150,9 @@ const dryRunReport = (proposal) => [
   changes(proposal.dryRun, proposal.status === 'executed' ? [] : proposal.actions),
   small(tried(proposal))];
 
-/** An executed proposal's changes link to the streams that it created. */
+/** An executed proposal's changes link to its streams, but would push a list of winners down. */
 const showsDryRun = ({ dryRun, actions, status, election }) =>
-  (status === 'executed' && !election && !approvalPollOf({ actions }))
+  (status === 'executed' && !choicesOf({ election, actions }))
   || Boolean(dryRun?.error ?? dryRun?.falseGuard) || needsDryRun(actions);
 
 const unusedAddresses = (dryRun) => dryRun?.unknownRecipients.length > 0 && caution('care',
@@ -541,7 +541,8 @@ export function view(page) {
   const optionList = cumulative && proposal.totalPower ? cumulative.candidateList : approvalResults;
   const actions = actionPanel(page);
   // A list to tick is so long that it needs the side column for itself.
-  const result = html`<div class="panel result ${hasChecklist ? '' : 'side'}">${outcome(page)}</div>`;
+  const result = html`<div class="panel result ${hasChecklist ? '' : 'side'}">
+    ${outcome(page)}</div>`;
   return html`<div class="two decision ${hasChecklist ? 'even' : ''}">
     <div class="main">${top(data)}${electionViews?.electionResult(data)}
       ${ratificationNotice(proposal)}${isVoting && cumulative?.ratificationStatus(proposal)}
