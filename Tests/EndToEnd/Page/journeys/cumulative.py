@@ -18,12 +18,6 @@ SECOND, RATIFICATION = 2, 3
 class Cumulative(Election):
     REFUND = "you miss the minimum share"
 
-    def restart_under_version_6(self) -> None:
-        path = self.net.home / "genesis.json"
-        path.write_text(json.dumps(json.loads(path.read_text()) | {"protocolVersion": "6"}))
-        self.net.remove_genesis_names()
-        self.net.wait_for_block(2)
-
     def await_status(self, proposal: int, status: str, text: str) -> None:
         self.browser.leave()
         self.net.skip(1)
@@ -66,7 +60,7 @@ class Cumulative(Election):
         for name in "bob", "carol", "dave":
             self.cli(f"gov stand {SECOND} --from {name}")
         self.await_status(SECOND, "voting", "Choose up to 3 of 3")
-        self.cli(f"gov vote {SECOND} --for bob=48%,carol=48%,dave=4% --from validator1")
+        self.cli(f"gov vote {SECOND} --for bob=47%,carol=47%,dave=6% --from validator1")
         self.await_status(SECOND, "queued", "A seat was won with only")
         self.see("cumulative-winners", "can demand a Yes/No vote on these winners")
         browser.go("#/", "unless holders demand a ratification")
@@ -85,9 +79,9 @@ class Cumulative(Election):
 
 
 def tell() -> None:
-    with visit(*SETTINGS, rules="dev") as (browser, net):
+    with visit(*SETTINGS, rules="dev", protocol="6") as (browser, net):
         story = Cumulative(browser, net)
-        opening = story.restart_under_version_6, story.call_the_election, story.nominate
+        opening = story.call_the_election, story.nominate
         play((*opening, story.vote, story.read_the_result, story.ratify))
         equal(story.audit.faults, [])
     if os.environ.get("RECORD_VECTORS"):

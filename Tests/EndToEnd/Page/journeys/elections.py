@@ -191,8 +191,9 @@ class Election(Debate):
         equal(self.get("gov/proposals/3")["status"], "rejected")
         browser.go("#/proposals/3", "Nobody was seated")
         self.see("failed-election", "Reaches the line")
+        browser.wait("2 of 3 candidates, 3 required")
         self.click("Propose to appoint the leaders")
-        self.see("leaders-form", "Required approvals")
+        self.see("leaders-form", "in this order:")
         members = [self.value(f"0.members.{row}.") for row in range(3)]
         equal(members, [self.net.address("bob"), self.net.address("dave"), ""])
         self.put({"0.members.2.": self.net.address("erin"), "0.term": "365d"})

@@ -89,7 +89,7 @@ class Round(Debate):
             browser.tap(f"{number}. ", "input")
         self.see("round-ballot", "You have ticked 6 of 28")
         browser.tap("Review vote")
-        for text in MARKUP, self.recipients[27], "No on the other 22 bids":
+        for text in MARKUP, self.recipients[27], "No on the 22 bids":
             browser.wait(text)
         self.confirm("round-ballot-review", "Vote for 6 bids", "Vote recorded")
         count = self.get(f"gov/proposals/{ROUND}")["tally"]["approval"]
@@ -137,6 +137,21 @@ class Round(Debate):
         self.skip_to(POLL, "executed", "“Fair” and “2” won the poll")
         self.see("poll-result", "Below the line")
 
+    def offer_a_token(self) -> None:
+        """a list names a token by its symbol, and the winners are paid over time"""
+        browser = self.browser
+        self.cli("token create usdc 900000 --decimals 2 --from alice")
+        self.cli(f"send {self.get('treasury')['address']} 900000usdc --from alice")
+        browser.open(f"{self.net.page}/#/propose/round", "Stream period")
+        self.upload(f"name,address,amount\nAudit,{self.net.address('bob')},12.5 USDC\n")
+        browser.wait("Name column")
+        self.click("Import list")
+        browser.wait("totalling 12.5 USDC-1")
+        self.put({"title": "Audits", "0.budget": "20", "0.over": "90d"})
+        self.click("Review proposal")
+        browser.wait("12.5 USDC-1 over 90 days")
+        self.confirm("token-review", "Budget: 20 USDC-1", "Proposal submitted")
+
     def read_the_archive(self) -> None:
         self.skip_to(ROUND, "executed", "Archived proposal", days=91)
         self.see("round-archived", "Unverified: votes per bid.")
@@ -162,7 +177,8 @@ def tell() -> None:
     with visit(*SETTINGS, rules="dev") as (browser, net):
         story = Round(browser, net)
         funding = story.propose_the_round, story.revise_the_draft, story.vote, story.pay_the_winners
-        play((*funding, story.hold_a_poll, story.read_the_archive, story.try_the_demo))
+        others = story.hold_a_poll, story.offer_a_token, story.read_the_archive, story.try_the_demo
+        play((*funding, *others))
         equal(story.audit.faults, [])
     step("done")
 

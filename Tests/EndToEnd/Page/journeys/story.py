@@ -463,11 +463,15 @@ def come_by_name(browser, net):
 
 
 @contextlib.contextmanager
-def visit(*settings, rules="mainnet", is_cached=True):
+def visit(*settings, rules="mainnet", is_cached=True, protocol=None):
     """A new browser in front of a new network; what it shows at a failure is kept."""
     with (Devnet("page") as net, Proxy(net.node, is_cached=is_cached) as page,
           Browser() as browser):
         net.up(*settings, rules=rules)
+        if protocol:  # Removing the names then restarts the chain from this file.
+            genesis = json.loads((net.home / "genesis.json").read_text())
+            genesis["protocolVersion"] = protocol
+            (net.home / "genesis.json").write_text(json.dumps(genesis))
         net.remove_genesis_names()
         net.page = page.address
         browser.allowed.add(page.host)

@@ -112,7 +112,7 @@ test('a failed election’s leaders need not have qualified, but need a vote', (
 
 test('a review shows the full address of each ticked bid, and its failed dry run', () => {
   const text = mainText(approvalRows([1], round()));
-  assert.match(text, new RegExp(`2\\. “Pier”: 20 ALT to ${people[1]}.*other 2 bids`));
+  assert.match(text, new RegExp(`2\\. “Pier”: 20 ALT to ${people[1]}.*No on the 2 bids`));
   const optionDryRuns = [{}, { error: { message: 'It is frozen.' } }, {}];
   const warning = (indexes, changes) =>
     mainText(bidWarnings(round({ optionDryRuns, ...changes }), indexes));

@@ -213,7 +213,7 @@ export function approvalRows(approved, proposal) {
     [
       'You accept',
       approved.map((index) => paragraph(line(index), 'small')),
-      rest > 0 && `This counts as No on the other ${choiceCount(proposal, rest)}.`,
+      rest > 0 && `This counts as No on the ${choiceCount(proposal, rest)} that you did not tick.`,
     ],
   ];
 }

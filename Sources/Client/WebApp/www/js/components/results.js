@@ -89,6 +89,8 @@ export function results(proposal, { votes, lines }, explanation, heads = headsOf
   // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
   const thresholds = hasPart(proposal, 'timeline') ? lines : [];
   const [quorum, ...others] = thresholds.map((each) => thresholdRow(proposal, each));
+  // Too few options at the line is the usual reason why an approval vote fails.
+  const shortfall = thresholds[1]?.id === 'options' && !thresholds[1].isMet && others.shift();
   // Each ranked option has its own bar, with the stake that accepts and rejects it.
   const { ranked, approval } = proposal.tally;
   const hasOwnBars = ranked && isRanked(proposal);
@@ -124,6 +126,7 @@ export function results(proposal, { votes, lines }, explanation, heads = headsOf
     approval ? approvalOutcome(proposal) : !hasOwnBars && voteBar(votes, thresholds),
     shares.length > 0 && html`<dl class="shares">${shares}</dl>`,
     quorum,
+    shortfall,
     quorum && folded('All thresholds', others, paragraphs([explanation, help])),
   ];
 }

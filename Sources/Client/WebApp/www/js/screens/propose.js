@@ -20,10 +20,11 @@ import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, readScalar, reading } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
 import { bdi, button, field, foldedSection, heading, link, listed, paragraph, section, select,
-  small, soft, trouble } from '../components/parts.js';
+  small, soft, trouble, who } from '../components/parts.js';
 import { prefill } from '../components/prefill.js';
 import { ADVANCED_GROUPS, STREAM_TIMES, conditionType, proposalTypes }
   from '../components/proposal-types.js';
+import { series } from '../components/say.js';
 import { ROUND_FIELDS, roundAction, spendActions, spendImport, streamActions }
   from '../components/spend-import.js';
 
@@ -73,6 +74,11 @@ function leadersForm({ fields }, proposal) {
     { typed, counts, assets: [] });
   return { typed, counts };
 }
+
+/** The member fields show only addresses. */
+const leadersNote = ({ election }) => election?.election?.name && paragraph([
+  `The leaders of election ${election.id}, in this order: `,
+  series(leadingCandidates(election).map(who)), '.'], 'small');
 
 /**
  * Fills the empty fields once the user has named a sitting committee.
@@ -380,7 +386,7 @@ export function view(page) {
       : link('propose', 'All proposal types'))}
     <form class="stack" @submit="${submit}" @change="${change}"
       @input="${({ target }) => saveDraft(page, target.form)}">
-      ${costNotice(page, depositCost(page, kind))}${pollRules(page)}
+      ${costNotice(page, depositCost(page, kind))}${pollRules(page)}${leadersNote(data)}
       ${state.outline ? optionEditor(form, data)
     : !state.imported && inputs(fieldsOf(page, kind), '0', form)}
       ${takesList(id) && spendImport(page, (element) => saveDraft(page, element))}
