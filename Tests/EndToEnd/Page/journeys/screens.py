@@ -175,8 +175,9 @@ class Tour:
                 f"do/refunds?ids={BUDGET},{GRANT}": "Website",
                 f"do/execute?id={TIMELOCKED}": "Retry execution",
                 f"do/petition?id={TIMELOCKED}&kind=cancel": "Petition to cancel",
-                f"proposals/{COUNCIL}": "Choose up to 2",
-                f"do/elect?id={COUNCIL}&shares=<nora>-10000": "Sign and send",
+                f"proposals/{COUNCIL}": "Tick everyone you accept",
+                f"do/elect?id={COUNCIL}&shares=<nora>-10000": "is an approval vote",
+                f"do/tick?id={COUNCIL}&for=1": "Consider ticking more candidates",
             }
         )
         self.go(f"streams/{GRANT}")
