@@ -125,6 +125,7 @@ class Round(Debate):
         self.see("poll-form", "Approval poll")
         self.click("Review proposal")
         self.confirm("poll-review", "any of 3 options can win", "Proposal submitted")
+        wait_for("the vote", lambda: self.get(f"gov/proposals/{POLL}")["status"] == "voting")
         self.cli(f"gov vote {POLL} --for '#1' --from validator1")
         browser.go(f"#/proposals/{POLL}", "Tick every option you accept")
         for name in "1. Fair", "2. 2":

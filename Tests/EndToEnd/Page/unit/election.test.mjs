@@ -361,7 +361,7 @@ test('a review does not count a candidate’s deposit as storage', () => {
   assert.equal(splitStorageCosts(events, transaction, { depositAccount: to }).deposit, 3n);
 });
 
-test('Home warns 80 days before a term ends, unless a membership vote is under way', async (context) => {
+test('Home warns 80 days before a term ends, unless a vote is under way', async (context) => {
   accounts.push({ id: 'a', address: people[0] });
   chain.protocolVersion = 5;
   context.after(() => {

@@ -24,6 +24,7 @@ import {
   isSeating,
   isSuspension,
   mayGetSecondCall,
+  roundOf,
 } from '../model/governance/governance.js';
 import {
   hasVotedYes,
@@ -36,6 +37,7 @@ import { learnCode, motionOf, unitOf, verified } from '../model/light/seal.js';
 import { get, pageProblem } from '../model/node.js';
 import { chain, me } from '../model/session.js';
 import {
+  asTyped,
   date,
   duration,
   exactDuration,
@@ -214,23 +216,54 @@ function choiceCommand(draft) {
   return { words: ['choice', title, ...flags, body && `--body=${body}`], contents };
 }
 
-/** @type {(draft: Fields, deposit: bigint) => Promise<{command: string, files: string[][]}>} */
-async function commandLine(draft, deposit) {
-  const { documents = [], discuss, proposal, isMinimumDeposit } = draft;
+/**
+ * `gov propose round` gives all bids one stream period, and takes no conditions.
+ * @type {(draft: Fields) => Promise<{words: unknown[], files: string[][]} | null>}
+ */
+async function roundCommand(draft) {
+  const { title, body, actions, conditions } = draft;
+  const round = roundOf(draft);
+  if (!round || actions.length > 1 || conditions.length) return null;
+  /** @type {Fields[]} */
+  const bids = round.bids;
+  const over = Number(bids[0].over);
+  if (bids.some((bid) => Number(bid.over) !== over)) return null;
+  const unit = await unitOf(round.asset);
+  const rows = bids.map(
+    ({ label, recipient, amount }) =>
+      `"${label.replaceAll('"', '""')}",${recipient},${asTyped(amount, unit)}\n`,
+  );
+  const list = ['--csv=bids.csv', '--decimal-mark=point', over && `--over=${spanText(over)}`];
+  const texts = [`--title=${title}`, body && `--body=${body}`];
+  return {
+    words: ['round', asTyped(round.budget, unit), ...list, ...texts],
+    files: [['bids.csv', `name,address,amount\n${rows.join('')}`]],
+  };
+}
+
+/** @type {(draft: Fields) => Promise<{words: unknown[], files: string[][]}>} */
+async function fileCommand(draft) {
   const { words, contents } = isRanked(draft)
     ? choiceCommand(draft)
     : { words: ['custom', '--file', 'proposal.json'], contents: { 'proposal.json': draft } };
-  words.push(
-    ...documents.map((/** @type {Fields} */ { name }) => `--attach=${name}`),
-    discuss && `--discuss=${spanText(discuss)}`,
-    proposal && `--revises=${proposal}`,
-    (proposal || isMinimumDeposit) && `--deposit=${chain.typed(deposit)}`,
-  );
   const files = await Promise.all(
     Object.entries(contents).map(async ([name, content]) => [
       name,
       await proposalFile(content, { unitOf, entry: chain.entry }),
     ]),
+  );
+  return { words, files };
+}
+
+/** @type {(draft: Fields, deposit: bigint) => Promise<{command: string, files: string[][]}>} */
+async function commandLine(draft, deposit) {
+  const { documents = [], discuss, proposal, isMinimumDeposit } = draft;
+  const { words, files } = (await roundCommand(draft)) ?? (await fileCommand(draft));
+  words.push(
+    ...documents.map((/** @type {Fields} */ { name }) => `--attach=${name}`),
+    discuss && `--discuss=${spanText(discuss)}`,
+    proposal && `--revises=${proposal}`,
+    (proposal || isMinimumDeposit) && `--deposit=${chain.typed(deposit)}`,
   );
   return { command: `gov propose ${words.filter(Boolean).map(quoted).join(' ')}`, files };
 }
