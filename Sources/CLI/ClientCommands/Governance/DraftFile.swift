@@ -160,31 +160,35 @@ struct DraftReader {
     }
 
     /// An object as the API has it. People write no asset: it is the unit of the amount.
+    ///
+    /// - Parameter outer: the asset of the object that contains this one.
     private mutating func object(
-        _ json: JSON, of all: [FieldJSON], at path: String, besides others: [String] = []
+        _ json: JSON, of all: [FieldJSON], at path: String, besides others: [String] = [],
+        in outer: AssetID = .native
     ) -> [String: AnyJSON] {
         let written = all.filter { $0.type != .asset }
         let fields = reader.fields(
             of: json, at: path, required: others + written.filter(\.required).map(\.name),
             optional: written.filter { !$0.required }.map(\.name))
-        var object: [String: AnyJSON] = [:]
-        for field in written where field.type != .amount {
-            object[field.name] = value(of: field, in: fields, path)
-        }
+        var (object, unit) = ([String: AnyJSON](), outer)
         for field in written where field.type == .amount {
             guard let sum = amount(fields, field.name, path) else { continue }
             object[field.name] = .text(sum.amount.formText)
             if let asset = all.first(where: { $0.type == .asset }) {
-                object[asset.name] = .number(Decimal(sum.asset.value))
-            } else if sum.asset != .native {
-                reader.report(StrictReader.path(path, field.name), "must be in the native token")
+                (object[asset.name], unit) = (.number(Decimal(sum.asset.value)), sum.asset)
+            } else if sum.asset != outer {
+                let name = outer == .native ? "the native token" : "the budget's asset"
+                reader.report(StrictReader.path(path, field.name), "must be in " + name)
             }
+        }
+        for field in written where field.type != .amount {
+            object[field.name] = value(of: field, in: fields, path, asset: unit)
         }
         return object
     }
 
     private mutating func value(
-        of field: FieldJSON, in fields: [String: JSON], _ path: String
+        of field: FieldJSON, in fields: [String: JSON], _ path: String, asset: AssetID
     ) -> AnyJSON? {
         let (name, most) = (field.name, field.max.flatMap { UInt64($0) } ?? .max)
         switch field.type {
@@ -214,7 +218,9 @@ struct DraftReader {
                 let accounts = items.compactMap { account([$0.path: $0.value], $0.path, "") }
                 return .list(accounts.map { .text(desk.chain.text($0)) })
             }
-            let objects = items.map { object($0.value, of: field.fields ?? [], at: $0.path) }
+            let objects = items.map {
+                object($0.value, of: field.fields ?? [], at: $0.path, in: asset)
+            }
             return .list(objects.sorted { $0.asset < $1.asset }.map { .object($0) })
         case .text, .hash, .choice, .parameter, .parameterValue, .boolean, .time, .object, .asset,
             .amount:
