@@ -44,11 +44,13 @@ import Testing
     }
 
     /// It takes minutes, and a busy machine longer.
-    private static let isAsked = ProcessInfo.processInfo.environment["ALTHING_EXAMPLES"] != nil
+    private static let asked = ProcessInfo.processInfo.environment["ALTHING_EXAMPLES"]
+    /// `ALTHING_EXAMPLES=dao.txt,stake.txt` runs only those files.
+    private static let chosen = files.filter { asked?.contains($0) == true }.map { [$0] }
 
     @Test(
-        .enabled(if: isAsked, "run it with `Tools/test examples`"),
-        arguments: scaled([["readme.txt"]], all: queues))
+        .enabled(if: asked != nil, "run it with `Tools/test examples`"),
+        arguments: chosen.isEmpty ? scaled([["readme.txt"]], all: queues) : chosen)
     func `the examples work in this order`(_ queue: [String]) async throws {
         for file in queue { try await run(file) }
     }
