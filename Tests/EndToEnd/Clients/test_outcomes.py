@@ -141,6 +141,37 @@ class ProvenOutcomes(ProxyTestCase):
         sent = quiet(pay, "--wait=none", "--node", self.keeper(1, accepts=True)[0])
         self.assertIn(f"{sent} is not settled", run(pay, code=6).stderr)
 
+    def test_a_rejection_during_a_wait_lets_no_correction_pay_twice(self):
+        account("corrector")
+        payee, (node, _) = address(7929), self.keeper(1, accepts=True)
+        pay = f"send {payee} --from corrector --verify"
+        sent = quiet(pay, "2alt", "--wait=none", "--node", node)
+        queued = self.keeper(2)[0]  # It claims that the first payment is still in its mempool.
+
+        def correction():
+            return value(pay, "3alt", "--dry-run", "--node", queued)["sequence"]
+
+        def respond(request):
+            if route(request) == f"/v1/txs/{sent}":
+                return reply(request, 404, code="tx.expired", status=404, detail="No.")
+            return relay(request)
+
+        # A timeout claims no rejection, so the next payment is an additional one.
+        self.assertIn(
+            "tx.timeout", run("tx wait --timeout 1s", sent, "--node", node, code=4).stderr
+        )
+        self.assertEqual(correction(), "2")
+        error = run("tx wait --verify", sent, "--node", self.serve(respond), code=4).stderr
+        self.assertIn("rejected (tx.expired)", error)
+        # The node still has the signature, so a correction must take its sequence.
+        self.assertEqual(correction(), "1")
+        error = run(pay, "3alt", "--save", "corrected.json", code=6).stderr
+        self.assertIn(f"the refused transaction {sent} is not settled yet", error)
+        self.assertIn(f"tx cancel {sent}", error)
+        run(pay, "3alt")
+        self.assertEqual(quiet("tx status --verify", sent), "replaced")
+        self.assertEqual(balance(payee), 3)
+
     def test_no_error_or_field_replaces_a_proof(self):
         paid = account("denied")
 
