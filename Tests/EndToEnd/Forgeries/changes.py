@@ -7,6 +7,7 @@ from functools import cache, reduce
 from operator import getitem
 from typing import Any, NamedTuple
 
+from harness.api import Json
 from harness.binary import REPOSITORY
 from harness.devnet import DAY_MS
 from replay import SUBMISSION, MockNode, Request, Response, json_response, problem
@@ -46,7 +47,7 @@ class Change(NamedTuple):
     @property
     def hides_records(self) -> bool:
         """No proof shows that a list is complete, so a client cannot always notice this."""
-        is_record = self.kind == "gap" and self.path[:2] == RECORDS
+        is_record = self.kind == "gap" and self.path[:2] in ((), RECORDS)
         return self.has_proof and (is_record or self.kind == "subject")
 
 
@@ -111,6 +112,16 @@ def replacements(request: Request, node: MockNode) -> Iterator[tuple[str, str, R
         yield "height", str(old), node.fetch(re.sub(r"\bat=\d+&?", "", request.url), old)
         for url in other_subjects(request.url, node.world.subjects):
             yield "subject", url, node.fetch(url, height)
+    if node.route(request.url) == "/v1/assets" and "proof=1" in request.url and status == 200:
+        yield "gap", "last asset", json_response(without_last_asset(json.loads(body)))
+
+
+def without_last_asset(page: Json) -> Json:
+    """An asset has several records, and a client notices when only some of them are missing."""
+    key = re.compile(f".{{6}}{int(page['items'].pop()['asset']):016x}")
+    records = page["proof"]["records"]
+    records[:] = [each for each in records if not key.fullmatch(each["key"])]
+    return page
 
 
 @cache
