@@ -66,7 +66,8 @@ class Attack:
         size, was_cleared = len(queue), False
         # Other groups and workers keep adding to the history.
         while queue := [each for each in queue if not self.is_refused(each)]:
-            group, rest = independent(queue, size)
+            # A refused forgery looks like an honest refusal, so it would hide the rest of a group.
+            group, rest = independent(queue, 1 if self.control.is_refusal else size)
             verdict = self.judge(group)
             is_cleared = verdict in ("ignored", "admitted")
             if not is_cleared and len(group) > 1:

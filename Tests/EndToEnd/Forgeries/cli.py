@@ -40,6 +40,7 @@ ADVICE = re.compile(
     r"status|peers|labels|txs/simulate|gov/opening-delay|blocks/{id}|keys/{key}/accounts"
     r"|accounts/{address}/(history|former-keys)|gov/proposals/{id}/documents"
 )
+NEEDS_VERSION_7 = re.compile("gov propose (poll|round) |{open_round}")
 EXTRA_REQUESTS_MAX = 30  # A forgery can make a command poll forever.
 
 
@@ -75,7 +76,8 @@ class CLI:
 
     def entries(self) -> list[tuple[str, str]]:
         # An unlisted command runs without arguments. If it needs some, its honest run fails.
-        listed = dict(entries("commands.txt") + entries("commands-dev.txt"))
+        files = "commands.txt", "commands-dev.txt", "commands-upgraded.txt"
+        listed = {name for file in files for name, _ in entries(file)}
         return entries("commands.txt") + [(name, "") for name in self.table if name not in listed]
 
     def prepare(self, name: str) -> None:
@@ -108,6 +110,8 @@ class CLI:
         has_failed = status < 0 or bool(status) and not self.must_fail
         if status == 4 and "tx.unconfirmed" in notes and self.stops_at_submission():
             has_failed = self.node.is_recording
+        if self.must_fail and self.node.is_recording and not status:
+            has_failed = True  # Otherwise its replays would be allowed to sign.
         stored = dict(stored_files(copy).items() - stored_files(self.start).items())
         if signed := stored.pop("files/signed.hex", None):  # It is as good as submitted.
             self.node.submitted.append(bytes.fromhex(signed.decode()))
@@ -118,9 +122,10 @@ class CLI:
         return Outcome(
             shown=[" ".join(line.split()) for line in output.splitlines()],
             error=f"exit {status}: {notes}" if has_failed else "",
+            is_refusal=self.must_fail,
             may_omit=bool(MISSING_KEYS.search(notes)),
             random_bytes=RANDOM_BYTES.get(self.command, 0),
-            uses_node_clock=self.chain_kind == "dev",
+            uses_node_clock=self.world.is_dev,
             stored=stored,
             notes=notes,
         )
@@ -207,13 +212,23 @@ class DevnetCLI(CLI):
         return entries("commands-dev.txt")
 
 
+class UpgradedChainCLI(DevnetCLI):
+    """Its dev chain starts at version 6, which can still pause a contract."""
+
+    chain_kind, workers = "version 6", 1
+
+    def entries(self) -> list[tuple[str, str]]:
+        return entries("commands-upgraded.txt")
+
+
 class OldChainCLI(CLI):
     """Version 4 lets the CLI go on without a proof, so replays reach what follows a submission."""
 
     chain_kind, operations_sampled = "version 4", 0
 
     def entries(self) -> list[tuple[str, str]]:
-        return [each for each in super().entries() if "fee" in self.table.get(each[0], ())]
+        signing = [each for each in super().entries() if "fee" in self.table.get(each[0], ())]
+        return [each for each in signing if not NEEDS_VERSION_7.search(" ".join(each))]
 
     def stops_at_submission(self) -> bool:
         return False

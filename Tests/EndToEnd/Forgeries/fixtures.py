@@ -8,6 +8,9 @@ from string import Formatter
 from typing import Self
 
 from Clients.addresses import address
+from harness import api
+from harness.api import Json
+from harness.devnet import DAY_MS
 from world import World
 
 TICKS_MAX = 200
@@ -115,6 +118,26 @@ class Fixtures:
         return self.world.output("invite list --from alice --quiet").split()[0]
 
     @property
+    def ambiguous_symbol(self) -> str:
+        """Its second token is the last in the asset list, which a `gap` change drops."""
+        self.do("send bob 1gold --from alice")  # Only the second token may cause the refusal.
+        self.do("token create gold 1000 --from frank")
+        self.do(f"send alice 5{self.world.items('assets')[-1]['symbol']} --from frank")
+        return "gold"
+
+    @property
+    def paused_contract(self) -> str:
+        """Paused under version 6, on a chain that has since upgraded to the newest version."""
+        contract = self.world.subjects["contracts"][1]
+        pause = {"type": "pauseContract", "contract": contract, "duration": 7 * DAY_MS}
+        number = self.propose_removed(pause)
+        self.do(f"gov vote {number} yes --from validator1,validator2")
+        self.passed("upgrade")
+        self.tick_until("the upgrade", lambda: self.world.get("chain")["protocolVersion"] > 6)
+        assert self.world.get(f"contracts/{contract}")["pausedUntil"], "the pause did not last"
+        return contract
+
+    @property
     def vesting_grant(self) -> str:
         contract = self.world.subjects["contracts"][0]
         self.do(f"contract call {contract} grant bob now +1d +2d false --pay 1alt --from frank")
@@ -179,6 +202,41 @@ class Fixtures:
     def proposal_file(self) -> str:
         action = {"type": "spend", "payments": [{"recipient": "carol", "amount": "5alt"}]}
         return self.new_file("json", json.dumps({"title": "Gardeners", "actions": [action]}))
+
+    @property
+    def bid_list(self) -> str:
+        rows = "roof,bob,5\nwell,carol,6\ngate,dave,4\n"
+        return self.new_file("csv", f"name,address,amount\n{rows}")
+
+    def funding_round(self) -> str:
+        """Its bids have different counts, so that one cannot stand in for another."""
+        number = self.do(f"gov propose round 12alt --csv {self.bid_list} --from judy")
+        self.do(f"gov vote {number} --for roof,well --from validator1")
+        self.do(f"gov vote {number} --for roof --from validator2")
+        return number
+
+    @cached_property
+    def open_round(self) -> str:
+        return self.funding_round()
+
+    @property
+    def executed_round(self) -> str:
+        number = self.funding_round()
+        self.world.play("devnet warp 181m\ndevnet warp 61m")
+        assert self.world.get(f"gov/proposals/{number}")["status"] == "executed", "no bid won"
+        return number
+
+    def propose_removed(self, action: Json) -> str:
+        """Has the node build a proposal whose action the CLI no longer offers."""
+        proposal = {"type": "submitProposal", "title": "Old", "body": "", "actions": [action]}
+        proposal |= {"conditions": [], "deposit": "100000000"}
+        intent = {"sender": self.world.address("alice"), "actions": [proposal]}
+        built = api.post(self.world.node, "txs/build", intent)
+        shared = {"format": "althing-transaction-1", "transaction": built["unsigned"]}
+        shared |= {"genesisHash": self.world.get("chain")["genesisHash"], "signatures": []}
+        self.do(f"tx sign {(file := self.new_file('json', json.dumps(shared)))} --key alice")
+        self.world.output("tx wait", self.world.output(f"tx submit {file} --quiet"))
+        return str(built["simulation"]["proposals"][0]["id"])
 
     def queued(self, *proposals: str) -> str:
         """Returns the last one's number."""

@@ -15,6 +15,7 @@ CLOCK_TOLERANCE_MS = 6 * 3_600_000
 class Outcome:
     shown: Any = None  # What the client presents as verified.
     error: str = ""
+    is_refusal: bool = False  # The operation must fail on an honest node too.
     invites_retry: bool = False  # The client says that its transaction never executes.
     may_omit: bool = False  # The client warns that the node may have hidden list items.
     random_bytes: int = 0  # The length of a part of its transaction that differs in each run.

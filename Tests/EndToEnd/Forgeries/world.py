@@ -79,16 +79,15 @@ class World(Devnet):
     def __init__(self, kind: str) -> None:
         super().__init__("forgeries")
         self.kind, self.lock, self.is_closed = kind, threading.Lock(), False
+        self.is_dev = kind in ("dev", "version 6")
 
     def close(self) -> None:
         self.is_closed = True
         super().close()
 
     def populate(self) -> None:
-        if self.kind == "dev":
-            # If one validator had a quorum, nobody would be jailed for missing votes.
-            settings = [f"--set={each}" for each in PARAMETERS + DEV_PARAMETERS]
-            self.output(f"devnet up --validators 2 --ports {self.first_port}", *settings)
+        if self.is_dev:
+            self.start_devnet()
         else:
             self.start_testnet()
         self.openapi = self.get("openapi.json")
@@ -98,7 +97,7 @@ class World(Devnet):
             list(pool.map(self.play, SCRIPTS))
         self.old_height = self.height()
         self.play("send bob 900alt --from alice")
-        if self.kind == "dev":
+        if self.is_dev:
             self.play(EXECUTED)
         wait_for("the streams", lambda: len(self.items("streams")) == 2)
 
@@ -132,6 +131,15 @@ class World(Devnet):
     @cached_property
     def help(self) -> Json:
         return json.loads(self.output("--experimental-dump-help"))
+
+    def start_devnet(self) -> None:
+        # If one validator had a quorum, nobody would be jailed for missing votes.
+        settings = [f"--set={each}" for each in PARAMETERS + DEV_PARAMETERS]
+        self.output(f"devnet up --no-start --validators 2 --ports {self.first_port}", *settings)
+        if self.kind == "version 6":
+            for file in self.home.glob("**/genesis.json"):
+                file.write_text(json.dumps(json.loads(file.read_text()) | {"protocolVersion": "6"}))
+        self.output("devnet up")
 
     def start_testnet(self) -> None:
         """Reuses a devnet's keys and validators with a genesis of another kind."""
