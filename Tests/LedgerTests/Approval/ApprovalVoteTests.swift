@@ -170,7 +170,7 @@ import Testing
     @Test(arguments: [[0], [1]])
     func `other winners after a reopening restart the petition to cancel`(second: [Int]) throws {
         let id = try net.propose([.round(budget: 9_000, [9_000, 8_000])])
-        try net.tick([0], on: id, by: 0..<6)
+        try net.tick([0, 1], on: id, by: 0..<6)
         try net.wait(for: id, toLeave: .voting)
         try net.petition(.cancel, id, signers: 1)
         try net.petition(.reopen, id, signers: 2)
@@ -184,6 +184,28 @@ import Testing
                 == (second == [1] ? "ok" : "gov.already_signed"))
         #expect(try net.skipToEnd(of: id) == .executed)
         #expect(payees[0...1].map { net.tokens(of: $0) > 0 } == [second == [0], second == [1]])
+    }
+
+    @Test func `a reopened vote takes no tick for an option that has lost`() throws {
+        let id = try net.propose([.round(budget: 9_000, [9_000, 8_000])])
+        try net.tick([0], on: id, by: 0..<3)
+        try net.wait(for: id, toLeave: .voting)
+        try net.petition(.reopen, id, signers: 2)
+        #expect(try net.attempt(net.view(id).ballot(approving: [0, 1])) == "approval.option_lost")
+        // A winner that has fallen below the line can still be defended.
+        try net.vote(BallotWeights(no: 10_000), on: id, by: Community.accounts[3..<7])
+        try net.tick([0], on: id, by: 7..<12)
+        #expect(try net.skipToEnd(of: id) == .executed)
+    }
+
+    @Test(arguments: [(9_000, .executed), (90_000, .failed)] as [(UInt64, ProposalStatus)])
+    func `a winning committee's seating fails the round only if it was cheaper`(
+        amount: UInt64, status: ProposalStatus
+    ) throws {
+        let id = try net.propose([.round(budget: amount, [amount], to: [CommitteeWorld.board])])
+        try net.tick([0], on: id, by: 0..<12)
+        try net.enactQuickly(.appointing())
+        #expect(try net.skipToEnd(of: id) == status)
     }
 
     @Test func `a receipt keeps the winners, and refuses an archive with others`() throws {

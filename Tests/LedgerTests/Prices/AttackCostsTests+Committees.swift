@@ -111,7 +111,7 @@ extension AttackCostsTests {
         #expect(try board.net.outcome(of: id) == (budget > 100 ? .rejected : .executed))
     }
 
-    @Test func `using up an election's extensions`() throws {
+    @Test func `a tie cannot use up an election's extensions`() throws {
         let board = try ContestedBoard(stake: 1_000)
         let (net, people) = (board.net, Community.operators)
         let id = try board.holdElection(favourites: 5)
@@ -121,14 +121,17 @@ extension AttackCostsTests {
         }
         func vote() throws -> ProposalVote { try #require(net.proposal(id).vote) }
         let first = try vote()
-        // Each flip comes just before the end, so five of them leave only a few hours.
+        // Each flip comes just before the end.
         for flip in 0..<6 {
             while try net.now.advanced(by: Milliseconds.hour) < vote().end {
                 try net.wait(hours: 1)
             }
             try net.send(board.ballot(in: id, for: people[..<4] + [people[5 - flip % 2]]))
         }
-        #expect(try vote().end == first.hardEnd)
+        #expect(try vote().end == first.end.advanced(by: first.row.confirm))
+        // A last-minute No that defeats the election still leaves time to respond.
+        try net.vote(BallotWeights(no: 10_000), on: id, by: people[2..<4])
+        #expect(try !vote().isPassing && vote().end == net.now.advanced(by: first.row.confirm))
     }
 
     @Test(arguments: budgets)

@@ -11,9 +11,11 @@ import Testing
     private static let seedCount = scaled(
         32, all: 100, full: 1_000, variable: "ALTHING_SEARCH_SEEDS")
 
-    @Test func `an attacker with a fifth of the stake breaks no promise`() throws {
+    /// The halves run in parallel.
+    @Test(arguments: [0, 1] as [UInt64])
+    func `an attacker with a fifth of the stake breaks no promise`(half: UInt64) throws {
         var (kept, drawn) = (Set<Finding.Outcome>(), Set<ActionType>())
-        for seed in 0..<Self.seedCount {
+        for seed in half * Self.seedCount / 2..<(half + 1) * Self.seedCount / 2 {
             let search = try Search(.newest, seed: seed)
             #expect(search.outcomes.findings == [], "seed \(seed)")
             kept.formUnion(search.outcomes.kept.keys)
@@ -68,12 +70,14 @@ private struct Search {
             delay: isUpgraded && dice.oneIn(2) ? 0 : 3)
         (holders, attacker) = (Holders(net, dice: dice), Attacker(net, dice: dice))
         if !isUpgraded { outcomes.since = .genesis }
-        try run(revision, quietDays: dice.pick([0, 0, 0, 13, 16, 30]), days: isUpgraded ? 110 : 70)
+        try run(
+            revision, seed: seed, quietDays: dice.pick([0, 0, 0, 13, 16, 30]),
+            days: isUpgraded ? 110 : 70)
         try net.chain.audit()
         try net.chain.auditRecords()
     }
 
-    private func run(_ revision: Revision, quietDays: UInt64, days: UInt64) throws {
+    private func run(_ revision: Revision, seed: UInt64, quietDays: UInt64, days: UInt64) throws {
         let launch = net.now
         func day(_ number: UInt64) -> Timestamp { launch.advanced(by: number * Self.day) }
         // Members join during the first week; the attacker is the quickest.
@@ -85,7 +89,8 @@ private struct Search {
         }
         var restart = dice.oneIn(3) ? day(1 + dice.next() % days) : nil
         var needsUpgrade = net.revision < revision
-        while net.now < day(quietDays + days) {
+        // A petition and long epochs can delay the upgrade by months.
+        while net.now < day(outcomes.since == nil ? 365 : quietDays + days) {
             for ((owner, tokens), time) in joiners where time <= net.now {
                 let stakes = Community.operators.prefix(5).map {
                     Action.staking(.delegate(validator: $0, amount: .whole(tokens / 5)))
@@ -110,7 +115,7 @@ private struct Search {
             }
             noteUpgrade(to: revision)
         }
-        try #require(outcomes.since != nil, "the upgrade did not finish")
+        try #require(outcomes.since != nil, "seed \(seed): the upgrade did not finish")
     }
 
     /// What began under the earlier version may still have its effect.

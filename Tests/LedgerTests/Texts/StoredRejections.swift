@@ -182,7 +182,8 @@ enum StoredRejections {
         case .bidAboveBudget: .notApproval(ProposalID(7))
         case .notApproval: .approvalRequired(ProposalID(7))
         case .approvalRequired: .approvalInvalid(options: 3)
-        case .approvalInvalid: nil
+        case .approvalInvalid: .optionLost(number: 3)
+        case .optionLost: nil
         }
     }
 

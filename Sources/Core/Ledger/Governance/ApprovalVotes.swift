@@ -33,7 +33,7 @@ extension Governance {
         guard proposal.phase == .voting else {
             throw .governance(.notVoting(proposal.id, proposal.status))
         }
-        guard let tally = proposal.vote?.approval else {
+        guard let vote = proposal.vote, let tally = vote.approval else {
             throw .community(.notApproval(proposal.id))
         }
         let list = proposal.isElection ? Nominations.list(of: proposal.id, in: state) : nil
@@ -42,6 +42,14 @@ extension Governance {
         }
         guard tally.accepts(cast.approved) else {
             throw .community(.approvalInvalid(options: UInt64(tally.options.count)))
+        }
+        // Only a reopened vote has winners already. No petition can reopen it again, so stake that
+        // was hidden until its end must not be able to choose others.
+        if !proposal.winners.isEmpty {
+            let open = proposal.winners.map(Int.init) + vote.approvedOptions
+            if let lost = cast.approved.first(where: { !open.contains(Int($0)) }) {
+                throw .community(.optionLost(number: UInt64(lost) + 1))
+            }
         }
         let yes = BallotCast(
             proposal: proposal.id, contentHash: cast.contentHash,

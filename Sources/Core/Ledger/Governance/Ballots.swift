@@ -65,16 +65,8 @@ extension Governance {
 
         if old.isSuspension { try Suspensions.count(&vote, on: old.id, context, in: &state) }
         vote.updateLeader()
-        let losesSecondCall = old.vote?.meetsReducedTest == true && !vote.meetsReducedTest
         vote.isPassing = vote.meetsThresholds && Elections.hasMandate(vote, on: old.id, in: state)
-        let hasNewLeader =
-            vote.ranked?.leader != old.vote?.ranked?.leader || vote.winners != old.vote?.winners
-            || old.isSuspension && vote.hasMajority != old.vote?.hasMajority
-        if vote.isPassing != old.vote?.isPassing || hasNewLeader
-            || losesSecondCall && !vote.isPassing
-        {
-            extend(&vote, of: old.id, at: context.block, in: &state)
-        }
+        extend(&vote, of: old, at: context.block, in: &state)
         var proposal = old
         proposal.vote = vote
         // Of all that the indexes depend on, a ballot can change only the end.
@@ -125,17 +117,42 @@ extension Governance {
     /// past the hard end: who waits for the last second gains nothing. A vote that ends as soon as
     /// it passes takes no more ballots then, and closes before the next block's transactions.
     private static func extend(
-        _ vote: inout ProposalVote, of id: ProposalID, at block: BlockContext, in state: inout State
+        _ vote: inout ProposalVote, of old: Proposal, at block: BlockContext, in state: inout State
     ) {
+        let isLate = block.now >= vote.end.lowered(by: vote.row.confirm)
+        guard isLate || vote.endsEarly, let limit = latestEnd(of: vote, after: old, block.revision)
+        else { return }
         if vote.endsEarly, vote.isPassing, vote.end > block.now {
             vote.end = block.now
             return
         }
-        guard block.now >= vote.end.lowered(by: vote.row.confirm) else { return }
-        let end = min(block.now.advanced(by: vote.row.confirm), vote.hardEnd)
-        guard end > vote.end else { return }
+        let end = min(block.now.advanced(by: vote.row.confirm), limit)
+        guard isLate, end > vote.end else { return }
         vote.end = end
-        state.emit(.governance(.extended(id, end: end)))
+        state.emit(.governance(.extended(old.id, end: end)))
+    }
+
+    /// How far a ballot's effect can move the end; nil if it has changed no outcome.
+    private static func latestEnd(of vote: ProposalVote, after old: Proposal, _ revision: Revision)
+        -> Timestamp?
+    {
+        guard let before = old.vote else { return nil }
+        let losesSecondCall = before.meetsReducedTest && !vote.meetsReducedTest && !vote.isPassing
+        if vote.isPassing != before.isPassing || losesSecondCall
+            || old.isSuspension && vote.hasMajority != before.hasMajority
+        {
+            return vote.hardEnd
+        }
+        let isReordered =
+            vote.ranked?.leader != before.ranked?.leader || vote.winners != before.winners
+        guard revision.reservesExtensions, vote.election == nil else {
+            return isReordered ? vote.hardEnd : nil
+        }
+        guard vote.qualifiedOptions == before.qualifiedOptions,
+            vote.approvedOptions == before.approvedOptions
+        else { return vote.hardEnd }
+        // Any stake can swap two tied options, and would otherwise use up all extensions.
+        return isReordered ? vote.hardEnd.lowered(by: 4 * vote.row.confirm) : nil
     }
 }
 

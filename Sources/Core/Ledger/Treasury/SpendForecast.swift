@@ -9,7 +9,7 @@ public struct SpendForecast: Hashable, Sendable {
     /// In chain time. Nil if the spend would fail, even after the longest wait.
     public let waitsUntil: Timestamp?
 
-    /// Nil if nothing stands before the spend, or if it would fit. Of a ranked proposal's options,
+    /// Nil if the spend would fit, or if its history says all. Of a ranked proposal's options,
     /// the first that is affected counts.
     ///
     /// - Parameter others: the voting and queued proposals.
@@ -22,8 +22,10 @@ public struct SpendForecast: Hashable, Sendable {
             let leader = other.proposal.winner ?? other.proposal.vote?.ranked?.leader ?? 0
             return Spend.all(of: other, at: block, in: state).dropFirst(Int(leader)).first
         }
+        let isAnnounced =
+            view.proposal.steps.last?.reason?.code == Reason.outflowWait(until: block.now).code
         let forecasts = Spend.all(of: view, at: block, in: state).lazy.compactMap { own in
-            own.forecast(among: pending.filter(own.sharesAsset), over: reader)
+            own.forecast(among: pending.filter(own.sharesAsset), isAnnounced, over: reader)
         }
         guard let first = forecasts.first else { return nil }
         self = first
@@ -68,11 +70,14 @@ private struct Spend {
         sums.contains { own in other.sums.contains { $0.asset == own.asset } }
     }
 
-    /// Nil if the others change nothing.
-    func forecast(among others: [Spend], over reader: some StateReader) -> SpendForecast? {
+    /// - Parameter isAnnounced: whether the history has the wait for spends that were paid already.
+    func forecast(among others: [Spend], _ isAnnounced: Bool, over reader: some StateReader)
+        -> SpendForecast?
+    {
         let outcome = outcome(among: others, over: reader)
-        let isDelayed = outcome.waitsUntil != self.outcome(among: [], over: reader).waitsUntil
-        return isDelayed && !outcome.earlier.isEmpty ? outcome : nil
+        let alone = self.outcome(among: [], over: reader)
+        if outcome.waitsUntil != alone.waitsUntil, !outcome.earlier.isEmpty { return outcome }
+        return !isAnnounced && alone.waitsUntil ?? turn.0 > turn.0 ? alone : nil
     }
 
     /// Executes the spends in the ledger's order, in which one that has to wait gets a later turn.
