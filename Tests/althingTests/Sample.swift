@@ -31,8 +31,8 @@ enum Sample {
     }
 
     private static let plainProposal = """
-        {"options": null, "optionDryRuns": null, "slates": null, "winner": null, "winners": null, "discussion": null,
-         "comments": null, "revisions": null, "election": null,
+        {"options": null, "optionDryRuns": null, "slates": null, "winner": null, "winners": null,
+         "discussion": null, "comments": null, "revisions": null, "election": null,
          "tally": {"ranked": null, "approval": null, "tie": null}}
         """
 

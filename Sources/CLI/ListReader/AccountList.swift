@@ -168,6 +168,17 @@ public final class AccountList {
         return [(title: ListTable.chosenNameTitle, text: row[table.chosenNameColumn])] + cells
     }
 
+    /// The title of the amounts in lower case, if it has no unit and so may be one, like `USDC`.
+    package var bareAmountTitle: String? {
+        guard layout.hasHeader, let index = layout[.amount], unit(of: .amount).isEmpty else {
+            return nil
+        }
+        return table.titles[index].lowercased()
+    }
+
+    /// Every row then names this asset.
+    package func assume(unit: String) { statedUnits.insert(unit) }
+
     /// The asset symbol that a row names, in lower case.
     public func symbol(of row: Row, native: String) throws(ListProblem) -> String? {
         let type = cell(.tokenType, of: row).lowercased()

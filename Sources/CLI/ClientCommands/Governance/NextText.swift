@@ -81,10 +81,15 @@ struct NextText {
             self.command(["gov", "deposit", "\(proposal.id)", amount], proposal)
         }
         guard missing > .zero else {
+            // The ledger takes no less than a 64th of the required deposit.
+            let least = Amount(proposal.deposit.required.value / 64 + 1)
+            let usual = (try? view.chain.amount("10", "")) ?? least
             return [
                 opening
                     ?? "the vote opens when its track has a free slot; a larger deposit moves it "
-                    + "up the queue: " + command("10" + view.chain.symbol)
+                    + "up the queue: "
+                    + command(
+                        view.chain.text(max(usual, least)).replacing(" ", with: "").lowercased())
             ]
         }
         let amount = view.chain.text(missing)

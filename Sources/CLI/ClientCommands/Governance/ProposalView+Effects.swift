@@ -44,7 +44,9 @@ extension ProposalView {
                     schedule = ""
                 }
                 lines += action.payments.map {
-                    .cells(label, [book.text($0.funds.amount, of: $0.funds.asset), payee($0.to)])
+                    .cells(
+                        schedule.isEmpty ? label : "stream",
+                        [book.text($0.funds.amount, of: $0.funds.asset), payee($0.to)])
                 }
             } else {
                 lines +=
@@ -97,10 +99,13 @@ extension ProposalView {
         if let step = proposal.history.last, step.code == "gov.outflow_wait" {
             lines.append(.warning(printable(step.reason)))
         }
-        return lines + sideEffectLines(proposal) + problemLines(of: proposal)
+        return lines + sideEffectLines(proposal) + failureLines(of: proposal)
+            + run.unknownRecipients.map {
+                .warning("the account \(printable($0)) has never been used")
+            }
     }
 
-    func problemLines(of proposal: ProposalJSON) -> [Line] {
+    func failureLines(of proposal: ProposalJSON) -> [Line] {
         guard let run = proposal.dryRun else { return [] }
         var lines: [Line] = []
         if let error = run.error { lines.append(.warning("it would fail now: \(reason(error))")) }
@@ -108,9 +113,6 @@ extension ProposalView {
             lines.append(.warning("it would expire now: \(reason(error))"))
         }
         return lines
-            + run.unknownRecipients.map {
-                .warning("the account \(printable($0)) has never been used")
-            }
     }
 
     func sideEffectLines(_ proposal: ProposalJSON) -> [Line] {

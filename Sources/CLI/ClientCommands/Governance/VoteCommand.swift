@@ -41,7 +41,7 @@ extension GovernanceCommand {
             help: """
                 All candidates, bids or options that you accept, by number or name: 1,3,bob.
                 """)
-        var candidates: String?
+        var candidates: [String] = []
 
         @Option(help: "A public reason, at most 280 characters.")
         var reason = ""
@@ -52,7 +52,7 @@ extension GovernanceCommand {
         @OptionGroup var options: WriteOptions
 
         func validate() throws {
-            guard [choice, rank, candidates].count(where: { $0 != nil }) == 1 else {
+            guard [choice, rank, candidates.first].count(where: { $0 != nil }) == 1 else {
                 throw ValidationError(
                     "pass either a <choice> such as yes or no, or --rank, or --for; "
                         + "quote a ranking that has spaces")
@@ -71,8 +71,7 @@ extension GovernanceCommand {
             let proposal = try await builder.client.get(Routes.proposal, id).value
             let ballot =
                 try weights.map { try plain($0, on: proposal) }
-                ?? candidates.map { try approving($0, on: proposal, builder) }
-                ?? ranked(on: proposal)
+                ?? (rank == nil ? approving(on: proposal, builder) : ranked(on: proposal))
             if ballot.supports, !unread, !options.dryRun, proposal.status == .voting {
                 try await DocumentList(proposal, builder.client).confirmYes()
             }
@@ -151,7 +150,7 @@ extension GovernanceCommand {
         }
 
         private func approving(
-            _ text: String, on proposal: ProposalJSON, _ builder: TransactionBuilder
+            on proposal: ProposalJSON, _ builder: TransactionBuilder
         ) throws -> Prepared {
             guard proposal.takesList else {
                 throw CommandError(
@@ -174,7 +173,7 @@ extension GovernanceCommand {
                 let shares = try AllocationText(
                     candidates: accounts, seats: Int(proposal.election?.seats ?? 0),
                     account: builder.address(named:)
-                ).parse(text)
+                ).parse(candidates.joined(separator: ","))
                 let cast = AllocationCast(
                     proposal: ProposalID(id), contentHash: proposal.contentHash,
                     candidatesHash: hash, shares: shares, reason: reason)
@@ -183,7 +182,7 @@ extension GovernanceCommand {
             }
             let approved = try ApprovalText(proposal) {
                 (try? builder.address(named: $0)).map(builder.chain.text)
-            }.parse(text)
+            }.parse(candidates)
             let cast = ApprovalCast(
                 proposal: ProposalID(id), contentHash: proposal.contentHash,
                 candidatesHash: proposal.election == nil ? nil : hash, approved: approved.sorted(),

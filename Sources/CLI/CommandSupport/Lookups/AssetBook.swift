@@ -115,6 +115,11 @@ package struct AssetBook {
         return AssetBook(chain, entries + new)
     }
 
+    /// Whether an asset has this symbol, with or without a user token's number.
+    package func has(symbol: String) -> Bool {
+        entries.contains { $0.symbol == symbol || $0.symbol == "\(symbol)-\($0.id)" }
+    }
+
     package func symbol(of asset: AssetID) -> String {
         self[asset].map { printable($0.symbol).uppercased() } ?? "asset \(asset)"
     }

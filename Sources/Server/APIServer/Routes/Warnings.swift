@@ -90,7 +90,8 @@ struct Warnings: NodeReader {
             return ["\(cause) first, this spend will fail, for lack of funds or the outflow limit."]
         }
         let date = DeadlineDates(after: head).date(of: end).minuteText
-        return ["\(cause) first, this spend must wait for the outflow limit until about \(date)."]
+        let subject = forecast.earlier.isEmpty ? "This spend" : "\(cause) first, this spend"
+        return ["\(subject) must wait for the outflow limit until about \(date)."]
     }
 
     /// An owner who only pays and votes has to hear that somebody takes the account.

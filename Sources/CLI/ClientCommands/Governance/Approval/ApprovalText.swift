@@ -11,8 +11,16 @@ struct ApprovalText {
     /// The index of the option that a word names, other than by its number.
     let named: (String) -> Int?
 
-    func parse(_ text: String) throws -> Set<UInt8> {
-        let words = text.split(separator: ",", omittingEmptySubsequences: false)
+    /// - Parameter lists: each has commas between its options, unless it is one label as a whole.
+    func parse(_ lists: [String]) throws -> Set<UInt8> {
+        let words = try lists.flatMap { list -> [Substring] in
+            let parts = list.split(separator: ",", omittingEmptySubsequences: false)
+            guard parts.count > 1, let whole = named(list) else { return parts }
+            // A proposer must not capture `--for 1,2` with a label that reads the same.
+            guard parts.contains(where: { (try? index(of: String($0).trimmingInvisible)) == nil })
+            else { throw invalid("`\(printable(list))` could be a list or option \(whole + 1)") }
+            return [list[...]]
+        }
         let chosen = try words.map { try index(of: String($0).trimmingInvisible) }
         guard Set(chosen).count == chosen.count else { throw invalid("an option appears twice") }
         return Set(chosen.map(UInt8.init(clamping:)))
@@ -53,7 +61,9 @@ extension ApprovalText {
             ) { account($0).flatMap(candidates.firstIndex) }
             return
         }
-        self.init(count: labels.count, alternative: "the labels") { word in
+        self.init(
+            count: labels.count, alternative: "the labels, with a separate --for if one has a comma"
+        ) { word in
             let matches = labels.indices.filter { labels[$0].lowercased() == word.lowercased() }
             return matches.count == 1 ? matches[0] : nil
         }

@@ -72,8 +72,11 @@ extension ProposalView {
             var alone = proposal
             alone.dryRun = proposal.optionDryRuns?.dropFirst(index).first
             let mayExecute = proposal.winners?.contains { $0 == index } ?? true
-            return [.cells("bid", ["\(index + 1)", "\(printable(bid.label)): \(payment)"])]
-                + (mayExecute && !proposal.isOver ? problemLines(of: alone) : [])
+            let isOpen = mayExecute && !proposal.isOver
+            let isUnused = isOpen && alone.dryRun?.unknownRecipients.isEmpty == false
+            let note = isUnused ? ", an unused account" : ""
+            return [.cells("bid", ["\(index + 1)", "\(printable(bid.label)): \(payment)\(note)"])]
+                + (isOpen ? failureLines(of: alone) : [])
         }
         let asked = book.text(bids.map(\.amount).clampedSum, of: asset)
         let ceiling = withShare(AssetBalance(asset: asset, amount: budget))

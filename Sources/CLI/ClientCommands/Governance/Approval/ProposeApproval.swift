@@ -41,7 +41,7 @@ extension ProposeCommand {
                 throw ValidationError("--winners must be from 1 to \(labels.count)")
             }
             if let index = invalidLabel(among: labels) {
-                throw ValidationError("option \(index + 1) " + labelRule)
+                throw ValidationError("option \(index + 1) " + problem(with: labels[index]))
             }
         }
 
@@ -113,7 +113,8 @@ extension ProposeCommand {
             }
             if let index = invalidLabel(among: file.names) {
                 throw invalid(
-                    index, labelRule, hint: "edit the file, or choose another --name-column")
+                    index, problem(with: file.names[index]),
+                    hint: "edit the file, or choose another --name-column")
             }
             if let index = file.entries.firstIndex(where: { $0.funds.amount > budget }) {
                 throw invalid(
@@ -126,9 +127,14 @@ extension ProposeCommand {
         }
     }
 
-    private static let labelRule =
-        "needs a unique name of 1 to \(ProposalOption.labelBytesMax) bytes on one line, which "
-        + "does not start with #"
+    private static func problem(with label: String) -> String {
+        if label.utf8.count > ProposalOption.labelBytesMax {
+            return "has a name that is longer than \(ProposalOption.labelBytesMax) bytes"
+        }
+        return invalidLabel(among: [label]) == nil
+            ? "needs a unique name"
+            : "needs a name on one line, without outer spaces or a leading #"
+    }
 
     private static func invalidLabel(among labels: [String]) -> Int? {
         do {

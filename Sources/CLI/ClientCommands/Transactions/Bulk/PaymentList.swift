@@ -34,6 +34,11 @@ struct PaymentList {
     ) async throws {
         let list = try AccountList(file: file, options)
         let native = builder.chain.symbol
+        if let title = list.bareAmountTitle, title != "amount", AssetBook.isSymbol(title),
+            try await builder.assets(in: ["1" + title]).has(symbol: title)
+        {
+            list.assume(unit: title)
+        }
         let symbols = Set(list.rows.compactMap { try? list.symbol(of: $0, native: native) })
         let book = try await builder.assets(in: symbols.map { "1" + $0 })
             .adding([only ?? .native], builder.client)
@@ -45,7 +50,11 @@ struct PaymentList {
                 try symbol.map { $0 == native ? book[.native] : try book.entry($0, "the amount") }
                 ?? book[only ?? .native]
             guard let entry, entry.id == only ?? entry.id else {
-                throw ListProblem("only \(book.symbol(of: only ?? .native)) can be paid")
+                let symbol = book.symbol(of: only ?? .native)
+                throw ListProblem(
+                    hasBids
+                        ? "the budget is in \(symbol), but this bid is not"
+                        : "only \(symbol) can be paid")
             }
             return (entry.id, Asset(symbol: symbol ?? entry.symbol, decimals: entry.decimals))
         }
