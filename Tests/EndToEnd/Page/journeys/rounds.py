@@ -139,13 +139,14 @@ class Round(Debate):
         self.see("poll-result", "Below the line")
 
     def offer_a_token(self) -> None:
-        """a list names a token by its symbol, and the winners are paid over time"""
+        """a column's title names a token, and the winners are paid over time"""
         browser = self.browser
         self.cli("token create usdc 900000 --decimals 2 --from alice")
         self.cli(f"send {self.get('treasury')['address']} 900000usdc --from alice")
         browser.open(f"{self.net.page}/#/propose/round", "Stream period")
-        self.upload(f"name,address,amount\nAudit,{self.net.address('bob')},12.5 USDC\n")
+        self.upload(f"name,address,USDC\nAudit,{self.net.address('bob')},12.5\n")
         browser.wait("Name column")
+        browser.run("document.getElementById('amountColumn').value = 2")
         self.click("Import list")
         browser.wait("totalling 12.5 USDC-1")
         self.put({"title": "Audits", "0.budget": "20", "0.over": "90d"})

@@ -10,6 +10,7 @@ const { AccountList } = await module('model/lists/account-list');
 const { ListError, listFileText, parseCSV, writeCSV } = await module('model/lists/csv');
 const { listGuests, listPayments, listSummary, nativeAsset, refuseAliases } =
   await module('model/lists/entries');
+const { ASSETS_MAX, symbolTest, withShortSymbols } = await module('model/lists/entries');
 const { monikers } = await module('model/session');
 
 const [A, B] = [1, 2].map((byte) => addressText(new Uint8Array(32).fill(byte), 'alth'));
@@ -39,6 +40,31 @@ for (const vector of vectors.split('\n').filter((line) => /^[^#]/.test(line))) {
     }
   });
 }
+
+test('an amount column whose title is an asset’s symbol is in that asset', () => {
+  const token = (symbol, asset) => ({ symbol, asset, decimals: 2 });
+  const usdc = token('usdc-1', 1);
+  const open = (title, all, cell = '5') =>
+    new AccountList(`Name,Address,${title}\nAnn,${A},${cell}`, {
+      chosen: { amount: 2 },
+      isSymbol: symbolTest(all),
+    });
+  const read = (title, all = [usdc], cell = '5') => {
+    const assets = withShortSymbols([nativeAsset(), ...all], all);
+    const [{ asset, amount }] = listPayments(open(title, all, cell), assets);
+    return `${amount} of ${asset}`;
+  };
+  for (const title of ['USDC', ' usdc ', 'Usdc-1', 'Amount (USDC)'])
+    assert.equal(read(title), '500 of 1');
+  for (const title of ['ALT', 'Salary']) assert.equal(read(title), '5000000 of 0');
+  assert.equal(read('Amount', [token('amount-1', 1)]), '5000000 of 0');
+  assert.throws(() => read('USDC', [usdc, token('usdc-2', 2)]), /found “usdc”/);
+  assert.throws(() => read('USDC', [usdc], '5 ALT'), /conflicting assets/);
+  assert.throws(() => listPayments(open('USDC', [usdc]), [nativeAsset()]), /found “usdc”/);
+  const many = Array.from({ length: ASSETS_MAX }, (_, at) => token(`gold-${at + 1}`, at + 1));
+  assert.throws(() => read('USDC', many), /found “usdc”/);
+  assert.equal(read('Value', many), '5000000 of 0');
+});
 
 test('options round, add up and ignore', () => {
   assert.equal(amounts('@A,1.0000019', { round: true }), '1000001');

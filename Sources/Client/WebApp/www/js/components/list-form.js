@@ -5,7 +5,7 @@ import { actionsOf, isStarted, rowsOf, savedRuns } from '../model/bulk/journal.j
 import { AccountList } from '../model/lists/account-list.js';
 import { assignColumns } from '../model/lists/columns.js';
 import { ListError, listFileText, trimInvisible } from '../model/lists/csv.js';
-import { refuseAliases } from '../model/lists/entries.js';
+import { refuseAliases, symbolTest } from '../model/lists/entries.js';
 import { findTable } from '../model/lists/layout.js';
 import { membershipIn } from '../model/session.js';
 import { loadRecords } from '../model/storage.js';
@@ -125,9 +125,10 @@ export const listFields = (hint, required, keepsRepeats) => [
 
 /**
  * @param {HTMLFormElement} form
+ * @param {import('../client/index.js').Unit[]} assets the chain's, which a title may name
  * @param {string} [sender] whose earlier lists with the form's note this one must not repeat
  */
-export async function chosenList(form, sender) {
+export async function chosenList(form, assets, sender) {
   const [file] = form.list.files;
   if (!file) return null;
   const picked = ROLES.filter((role) => form[`${role}Column`]?.value);
@@ -137,6 +138,7 @@ export async function chosenList(form, sender) {
     round: Boolean(form.round.value),
     sumDuplicates: Boolean(form.sumDuplicates?.value),
     ignored: String(form.ignored.value).split(',').map(trimInvisible).filter(Boolean),
+    isSymbol: symbolTest(assets),
   });
   if (!sender || list.table.undecided.length) return list;
   const memo = form.memo?.value.trim() ?? '';

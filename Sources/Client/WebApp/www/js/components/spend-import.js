@@ -86,7 +86,7 @@ const LISTS = {
 /** @type {(page: Fields, form: HTMLFormElement) => Promise<Fields>} */
 async function readList({ id, data, state }, form) {
   const { noun, rowsMax } = LISTS[id];
-  const list = await chosenList(form);
+  const list = await chosenList(form, data.assets);
   if (!list) throw new ListError('no file is chosen');
   /** @type {any[]} */
   const all = data.assets;

@@ -44,10 +44,9 @@ export async function load({ query, data }) {
 
 /** @type {(data: Fields, element: HTMLFormElement) => Promise<void>} */
 async function review({ stream, sender, assets }, element) {
-  const payees = await chosenList(element, sender);
+  const all = await list('assets', {}, ASSETS_MAX);
+  const payees = await chosenList(element, [...assets, ...all], sender);
   if (!payees) return;
-  const hasTokens = assets.some((/** @type {Fields} */ { asset }) => asset > 0);
-  const all = hasTokens ? await list('assets', {}, ASSETS_MAX) : [];
   const payments = listPayments(payees, withShortSymbols(assets, all));
   const notes = listSummary(payees, payments, assets, payees.table.nameColumns);
   const names = listNames(payees);

@@ -19,6 +19,7 @@ import { sortOutText, sortOutTotals } from './skipping.js';
  * @property {boolean} [sumDuplicates]
  * @property {string[]} [ignored]
  * @property {string} [decimalMark] `.` or `,`
+ * @property {(title: string) => boolean} [isSymbol] whether a title in lower case names an asset
  */
 
 /**
@@ -57,6 +58,17 @@ function refusal(problems) {
   return new ListError(lines.join('\n'));
 }
 
+/**
+ * The title `USDC` has the same unit as `Amount (USDC)`. No token can claim the title `Amount`.
+ * @type {(table: ReturnType<typeof assignColumns>, options: ListOptions) => string | undefined}
+ */
+function amountUnit({ columns, headings, titles }, { isSymbol }) {
+  const at = columns.indexOf('amount');
+  if (at < 0) return undefined;
+  const title = titles[at].trim().toLowerCase();
+  return headings[at].unit || (title !== 'amount' && isSymbol?.(title) ? title : undefined);
+}
+
 export class AccountList {
   /**
    * @param {string} text
@@ -65,7 +77,7 @@ export class AccountList {
   constructor(text, options = {}) {
     this.options = options;
     this.table = assignColumns(findTable(text), options);
-    this.unit = this.table.headings[this.table.columns.indexOf('amount')]?.unit;
+    this.unit = amountUnit(this.table, options);
     const { candidates, skipped } = sortOutText(this);
     const lines = new Set(
       skipped.filter(({ text }) => text !== 'repeated header').map(({ line }) => line),
