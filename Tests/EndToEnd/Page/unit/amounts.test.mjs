@@ -23,6 +23,27 @@ test('a node’s error has symbols, decimals and digit groups', () => {
   assert.match(mainText(trouble({ message })), /6,351,250 USDC-1, 12,000 ALT and 7 of asset 2/);
 });
 
+test('every amount of a rejection has its asset’s symbol and decimals', async () => {
+  units.set(1, USDC);
+  const { listTrouble } = await module('components/earlier-lists');
+  const { failureReason } = await module('components/outcome');
+  for (const [limit, text] of [
+    ['5331666666667', '5,331,666.666667'],
+    ['30', '0.00003'],
+    ['1', '0.000001'],
+    ['6000000', '6'],
+  ]) {
+    const message = `Spends would come to 6000000 of asset 1 in 30 days; the limit is ${limit}.`;
+    const facts = { outflow: { value: '6000000', asset: 1 }, limit: { value: limit, asset: 1 } };
+    const expected = new RegExp(`to 6 USDC-1 in 30 days; the limit is ${text} USDC-1\\.`);
+    for (const show of [trouble, listTrouble, failureReason])
+      assert.match(mainText(show({ message, error: message, facts })), expected);
+  }
+  const facts = { stream: { value: '4' }, available: { value: '4', asset: 1 } };
+  const message = 'Stream 4 has only 4 of asset 1 available.';
+  assert.match(mainText(trouble({ message, facts })), /Stream 4 has only 0.000004 USDC-1/);
+});
+
 test('payments and streams share a table, with a total for each asset', () => {
   units.set(1, USDC);
   const stream = (recipient, amount) => ({

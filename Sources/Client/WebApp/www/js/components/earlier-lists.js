@@ -1,6 +1,7 @@
 // Points from a new list to the earlier ones that it overlaps.
 
 import { Problem } from '../client/index.js';
+import { nodeText } from '../model/light/seal.js';
 import { html } from './dom.js';
 import {
   bdi,
@@ -54,9 +55,9 @@ const refundChoice = (keys) => html`<p class="row">
  * Like `trouble`, with the rows and runs that an overlap names.
  * @param {Fields} problem
  */
-export const listTrouble = ({ message, hint, code, hash, rows, runs, keys }) =>
+export const listTrouble = ({ message, hint, facts, code, hash, rows, runs, keys }) =>
   refusalTrouble({ message, code, hash }) ||
-  caution('bad', message, withoutCommands(hint), [
+  caution('bad', nodeText(message, facts), nodeText(withoutCommands(hint), facts), [
     rows && nameList(rows),
     runs && runLinks(runs),
     keys && refundChoice(keys),

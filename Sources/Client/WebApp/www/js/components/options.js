@@ -173,7 +173,7 @@ export function bidWarnings(proposal, indexes) {
   const failure = ({ number, error, falseGuard }) => [
     `${number}. `,
     userText(round.bids[number - 1].label),
-    `: ${nodeText((error ?? falseGuard).message)}`,
+    `: ${nodeText((error ?? falseGuard).message, (error ?? falseGuard).facts)}`,
   ];
   return [
     failed.length > 0 &&

@@ -98,7 +98,7 @@ export const submissionTrouble = (problem) =>
         // This code need not count as a refusal, so its text must not invite a correction.
         problem.code === 'tx.known'
           ? 'The node reports that it already has this transaction.'
-          : [sure(null, 'The node’s reason'), `: “${nodeText(problem.message)}”`],
+          : [sure(null, 'The node’s reason'), `: “${nodeText(problem.message, problem.facts)}”`],
         small(problem.code),
       )
     : trouble(problem);
@@ -107,11 +107,11 @@ export const submissionTrouble = (problem) =>
  * A receipt proves that a transaction failed, but not the node's explanation.
  * @param {Fields} result
  */
-export const failureReason = ({ error, hint, code }) =>
+export const failureReason = ({ error, hint, code, facts }) =>
   error && [
     paragraph([
       sure(null, 'The node’s reason'),
-      `: “${nodeText(`${error} ${withoutCommands(hint)}`.trim())}”`,
+      `: “${nodeText(`${error} ${withoutCommands(hint)}`.trim(), facts)}”`,
     ]),
     small(code),
   ];

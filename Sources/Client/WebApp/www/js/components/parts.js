@@ -286,8 +286,9 @@ export const refusalTrouble = ({ message, code, hash }) => code === 'client.unse
  * @type {(problem: Record<string, any>, consequence?: string) => unknown}
  */
 export const trouble = (problem, consequence = '') => refusalTrouble(problem)
-  || caution('bad', nodeText(problem.message),
-    nodeText(`${consequence} ${withoutCommands(problem.hint)}`.trim()), small(problem.code));
+  || caution('bad', nodeText(problem.message, problem.facts),
+    nodeText(`${consequence} ${withoutCommands(problem.hint)}`.trim(), problem.facts),
+    small(problem.code));
 
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;

@@ -136,7 +136,7 @@ function tried({ dryRun, status, actions, conditions, isReceipt }) {
   if (status === 'executed') return html`${icon('check', 'good')} Executed in ${place}.`;
   const reason = dryRun.error ?? dryRun.falseGuard;
   return reason ? html`${icon('alert', 'care')} The dry run failed in ${place}:
-    ${nodeText(reason.message)}`
+    ${nodeText(reason.message, reason.facts)}`
     : html`${!isReceipt && icon('seal', 'good')} The dry run succeeded in ${place},
       ${instant(dryRun.timeMs)}.`;
 }
@@ -272,7 +272,7 @@ function next(proposal, canReopen) {
 }
 
 function details({ proposal, canReopen, cumulative }) {
-  const past = proposal.history.map(({ status, timeMs, reason, code }, index, all) => {
+  const past = proposal.history.map(({ status, timeMs, reason, code, facts }, index, all) => {
     const { name, past: text = name, remark } = phaseOf(proposal, status);
     if (status === 'queued' && code === 'gov.outflow_wait') {
       return ['past', instant(timeMs), 'Passed, payment delayed',
@@ -294,7 +294,7 @@ function details({ proposal, canReopen, cumulative }) {
         'Turnout was too low. Earlier ballots still count.'];
     }
     return ['past', instant(timeMs), text,
-      code ? nodeText(reason.replace(`${code}: `, '')) : remark];
+      code ? nodeText(reason.replace(`${code}: `, ''), facts) : remark];
   });
   return foldedSection('when', 'Timeline and details', [
     times([...past, ...next(proposal, canReopen)]), cumulative?.countingRules(proposal),
@@ -361,7 +361,8 @@ function story(proposal, canReopen, delay) {
       `${isRevisable(proposal) ? 'The proposer can still revise it' : 'Its text is final'}.
       ${depositText(proposal.deposit)}`];
     case 'deposit': return waits(proposal, delay);
-    case 'queued': return failure ? [nodeText(failure.error.message), html`No action took effect.
+    case 'queued': return failure ? [nodeText(failure.error.message, failure.error.facts),
+      html`No action took effect.
       Execution is retried until ${sure(null, date(failure.untilMs))}, and then fails permanently.`]
       : [[seatingWait(proposal)
         || ['Executes in ', sure(null, duration(Math.max(0, etaMs - chainNow())))], '.'],
@@ -373,7 +374,8 @@ function story(proposal, canReopen, delay) {
         : 'The winning option was executed.'];
     case 'rejected': return ['The proposal did not pass.', depositLoss(proposal)];
     default: return [
-      nodeText(result?.reason.replace(`${result.code}: `, '')) || 'It was not executed.',
+      nodeText(result?.reason.replace(`${result.code}: `, ''), result?.facts)
+        || 'It was not executed.',
       depositLoss(proposal)];
   }
 }

@@ -184,12 +184,30 @@ export function shownUnit(asset) {
   return units.get(id);
 }
 
+/** @typedef {Record<string, {value: string, asset?: number}> | null} Facts */
+
+/** A number that neither has a unit nor identifies an asset. */
+const BARE_NUMBER = /(?<![\w.-]|asset )\d+(?![\w-]|\.\d| days| of asset| base units| [A-Z]{2})/g;
+
+/**
+ * A node names an asset only with a sentence's first amount. This names it with the others too.
+ * @type {(text: string, facts?: Facts) => string}
+ */
+function withAssets(text, facts) {
+  const amounts = Object.values(facts ?? {}).filter((fact) => fact?.asset);
+  if (amounts.length < 2) return text;
+  return text.replace(BARE_NUMBER, (number) => {
+    const fact = amounts.find(({ value }) => value === number);
+    return fact ? `${number} of asset ${fact.asset}` : number;
+  });
+}
+
 /**
  * A node's sentence with the app's number format. A node writes other assets in base units.
- * @param {string} [text]
+ * @type {(text?: string, facts?: Facts) => string}
  */
-export const nodeText = (text) =>
-  localized(text).replace(/\b(\d+)(?: base units)? of asset (\d+)\b/g, (whole, amount, asset) => {
+export const nodeText = (text, facts) => localized(withAssets(text ?? '', facts))
+  .replace(/\b(\d+)(?: base units)? of asset (\d+)\b/g, (whole, amount, asset) => {
     const unit = shownUnit(asset);
     return unit ? inUnits(amount, unit) : whole;
   });
