@@ -54,10 +54,11 @@ def follows_a_reopened_funding_round(f: Fixture) -> None:
     paid, streamed = (propose(f"round 9alt --csv bids.csv {over}") for over in ("", "--over 1h"))
     won = f"SELECT label FROM approval_options WHERE proposal = {paid} AND won ORDER BY option"
     for number in (paid, streamed):
-        net.output(f"gov vote {number} --for roof,door,gate --from validator1")
+        net.output(f"gov vote {number} --for roof,door,gate,bell --from validator1")
     advance(streamed, "queued")
     f.database.index(API)
-    equal(f.database.execute(won).split(), ["roof", "door"])  # The third bid no longer fits.
+    # The other bids no longer fit, but they qualify, so they can win after the reopening.
+    equal(f.database.execute(won).split(), ["roof", "door"])
     for number in (paid, streamed):
         net.output(f"gov petition reopen {number} --from validator1")
         net.output(f"gov vote {number} --for door,gate,bell --from validator1")

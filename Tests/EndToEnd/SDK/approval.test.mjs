@@ -221,10 +221,11 @@ test('a receipt without an archive proves the winners, and has no count', async 
 test('a reopened, a cancelled and a failed vote verify too', async () => {
   const { title, actions } = await client.proposal(poll);
   const ids = [];
-  for (const choice of ['Oak', 'Ship', 'Raven']) {
+  // In the first vote, Ship qualifies but loses the tie, so it can win after the reopening.
+  for (const choices of [['Raven', 'Oak', 'Ship'], ['Ship'], ['Raven']]) {
     const id = await alice.propose({ title, actions });
     await skipTo(0, id, 'voting');
-    await (ids.length < 2 ? validator : carol).approve(id, [choice]);
+    await (ids.length < 2 ? validator : carol).approve(id, choices);
     ids.push(id);
   }
   const [reopened, cancelled, failed] = ids;
@@ -233,9 +234,9 @@ test('a reopened, a cancelled and a failed vote verify too', async () => {
   await skipTo(61, reopened, 'queued');
   await carol.submit([{ type: 'signPetition', proposal: reopened, kind: 'reopen' }]);
   await skipTo(0, reopened, 'voting');
-  await validator.approve(reopened, ['Raven']);
+  await validator.approve(reopened, ['Ship']);
   const { winners, tally } = await client.proposal(reopened);
-  assert.deepEqual([winners, tally.approval.winners], [[1], [0]]);
+  assert.deepEqual([winners, tally.approval.winners], [[0, 1], [2]]);
 
   await skipTo(61, reopened, 'queued');
   await skipTo(11, reopened, 'executed');
@@ -245,7 +246,7 @@ test('a reopened, a cancelled and a failed vote verify too', async () => {
     ({ status, winners, unverified }) => [status, winners, unverified.tally.approval.winners],
   );
   assert.deepEqual(results, [
-    ['executed', [0], [0]],
+    ['executed', [2], [2]],
     ['cancelled', undefined, [2]],
     ['rejected', undefined, []],
   ]);

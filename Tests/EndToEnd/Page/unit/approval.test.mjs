@@ -106,6 +106,29 @@ test('a ballot may tick more than the seats, and is warned of fewer', () => {
   );
 });
 
+test('a reopened vote takes ticks only for winners and options that still qualify', async () => {
+  const { lostProblem } = await module('model/governance/governance');
+  const { approvalForm } = await module('components/ballot-forms');
+  const reopened = round({ winners: [1] });
+  assert.equal(lostProblem(reopened, [0, 1]), undefined);
+  assert.match(lostProblem(reopened, [0, 2]), /cannot bring back bid 3/);
+  assert.equal(lostProblem(round({ winners: [2] }), [2]), undefined);
+  assert.equal(lostProblem(round(), [2]), undefined);
+
+  globalThis.sessionStorage = { getItem: () => null };
+  const weight = { ballot: { approved: [0, 2] } };
+  const form = (proposal) => approvalForm({ data: { proposal, weight }, state: {}, query: new Map() });
+  const disabled = (value) =>
+    Array.isArray(value)
+      ? value.flatMap(disabled)
+      : (value?.values ?? []).flatMap((each, at) =>
+          value.strings[at].endsWith('?disabled="') ? each : disabled(each),
+        );
+  assert.deepEqual(disabled(form(reopened)), [false, false, true]);
+  assert.match(mainText(form(reopened)), /Party.*Cannot be ticked.*ticked 1 of 3/);
+  assert.match(mainText(form(round())), /ticked 2 of 3/);
+});
+
 test('a failed election’s leaders need not have qualified, but need a vote', () => {
   assert.deepEqual(leadingCandidates(election()), [people[1], people[3], people[0]]);
 });

@@ -7,6 +7,7 @@ import {
   choiceNoun,
   choicesOf,
   fewTicksWarning,
+  hasLost,
 } from '../model/governance/governance.js';
 import { chain } from '../model/session.js';
 import { html } from './dom.js';
@@ -126,6 +127,8 @@ export function rankingForm(page) {
  * @property {(ticked: number[]) => string} path of the review
  */
 
+const LOST = 'Cannot be ticked: a reopened vote takes only winners and those that still qualify.';
+
 /** @param {Fields} page */
 const storageKey = ({ data }) => `ticks.${data.proposal.contentHash}.${data.voter}`;
 
@@ -133,11 +136,12 @@ const storageKey = ({ data }) => `ticks.${data.proposal.contentHash}.${data.vote
  * The ticks survive a visit to the review or to an account. They start from the voter's ballot.
  * @type {(page: Fields) => number[]}
  */
-const ticksOf = (page) =>
-  page.state.ticked ??
-  JSON.parse(sessionStorage.getItem(storageKey(page)) ?? 'null') ?? [
-    ...(page.data.weight.ballot?.approved ?? []),
-  ];
+function ticksOf(page) {
+  const { proposal, weight } = page.data;
+  const saved = page.state.ticked ?? JSON.parse(sessionStorage.getItem(storageKey(page)) ?? 'null');
+  const ticked = [...(saved ?? weight.ballot?.approved ?? [])];
+  return ticked.filter((index) => !hasLost(proposal, index));
+}
 
 /** @type {(page: Fields, list: Checklist, index: number) => unknown} */
 function checkbox(page, { support }, index) {
@@ -153,9 +157,12 @@ function checkbox(page, { support }, index) {
   const { chart, text } = support(index);
   // A link inside the label would take a tap that was meant for the box.
   const bid = bidText(proposal, index, (address) => whoAt(address, null));
+  const isLost = hasLost(proposal, index);
   return html`<div class="answers"><label><input type="checkbox" name="tick${index}"
+      ?disabled="${isLost}"
       .checked="${ticksOf(page).includes(index)}" @change="${toggle}">${choiceName(proposal, index)}
-      ${bid && html`<small class="bid">${bid}</small>`}${chart}<small>${text}</small></label>
+      ${bid && html`<small class="bid">${bid}</small>`}${chart}<small>${text}</small>
+      ${isLost && html`<small>${LOST}</small>`}</label>
     ${statementOf(choicesOf(proposal)?.[index] ?? {})}</div>`;
 }
 
@@ -169,7 +176,9 @@ export function checklist(page, list) {
   const ticked = ticksOf(page);
   const submit = reading(() => {
     const problem = list.problem(ticked);
-    if (problem) throw new Mistake(`tick${ticked.at(-1) ?? 0}`, problem);
+    // A disabled box cannot show the mistake.
+    const first = choicesOf(proposal)?.findIndex((_, index) => !hasLost(proposal, index));
+    if (problem) throw new Mistake(`tick${ticked.at(-1) ?? first}`, problem);
     location.hash = `#/${list.path(ticked)}`;
   });
   const boxes = choicesOf(proposal)?.map((_, index) => checkbox(page, list, index)) ?? [];

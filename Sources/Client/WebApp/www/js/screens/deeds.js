@@ -9,7 +9,8 @@ import { learnKeys } from '../model/accounts/authority.js';
 import { asTyped, capital, date, inUnits, ratioPercent } from '../model/text/format.js';
 import { REFUNDS_MAX, approvalProblem, candidateIdentity, candidateRefund, choiceCount, choicesOf,
   commentCharge, depositRefund, fewTicksWarning, futureVotes, isCumulative, isSuspension,
-  petitionNeeded, spreadWarning, withdrawalCost } from '../model/governance/governance.js';
+  lostProblem, petitionNeeded, spreadWarning, withdrawalCost }
+  from '../model/governance/governance.js';
 import { loadSuspended, provenProposal, provenWeight } from '../model/governance/proposals.js';
 import { learnCode, unitOf, verified } from '../model/light/seal.js';
 import { get, list, pageProblem } from '../model/node.js';
@@ -374,7 +375,7 @@ export const tick = about('castApproval', async (proposal, { id, as, for: text =
   const approved = text.split(',')
     .map((each) => Number(parseQuery('ballot', each, parseInteger)) - 1)
     .sort((one, other) => one - other);
-  const problem = approvalProblem(proposal, approved);
+  const problem = approvalProblem(proposal, approved) ?? lostProblem(proposal, approved);
   if (problem) throw pageProblem('ballot', 'The ballot in this link is invalid.', problem);
   const { election } = proposal;
   const fields =

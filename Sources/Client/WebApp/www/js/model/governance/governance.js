@@ -465,6 +465,23 @@ export function approvalProblem(proposal, approved) {
   return isValid ? undefined : `Name each ${noun} once, from 1 to ${choices.length}.`;
 }
 
+/**
+ * A reopened vote takes ticks only for its earlier winners and for options that still qualify.
+ * @type {(proposal: Fields, index: number) => boolean}
+ */
+export const hasLost = ({ status, winners, tally }, index) =>
+  status === 'voting' &&
+  winners?.length > 0 &&
+  !winners.includes(index) &&
+  !tally.approval?.qualified.includes(index);
+
+/** @type {(proposal: Fields, approved: number[]) => string | undefined} */
+export function lostProblem(proposal, approved) {
+  const lost = approved.find((index) => hasLost(proposal, index));
+  if (lost === undefined) return undefined;
+  return `A reopened vote cannot bring back ${choiceNoun(proposal)} ${lost + 1}, which has lost.`;
+}
+
 /** @type {(proposal: Fields, count: number) => string | false} */
 export const fewTicksWarning = ({ election }, count) =>
   Boolean(election) &&
