@@ -149,7 +149,9 @@ class Round(Debate):
         browser.run("document.getElementById('amountColumn').value = 2")
         self.click("Import list")
         browser.wait("totalling 12.5 USDC-1")
-        self.put({"title": "Audits", "0.budget": "20", "0.over": "90d"})
+        style = "return getComputedStyle(document.querySelector('.note .symbol')).whiteSpace"
+        equal(browser.run(style), "nowrap")
+        self.put({"title": "Audits", "0.budget": "20 usdc", "0.over": "90d"})
         self.click("Review proposal")
         browser.wait("12.5 USDC-1 over 90 days")
         self.confirm("token-review", "Budget: 20 USDC-1", "Proposal submitted")

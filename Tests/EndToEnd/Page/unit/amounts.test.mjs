@@ -70,3 +70,33 @@ test('payments and streams share a table, with a total for each asset', () => {
     /1 payment: 5 ALT.*2 streams: 3 USDC-1.*cy ?5 ALT ?At once.*ben ?2 USDC-1 ?Vests from/,
   );
 });
+
+test('a token’s symbol is set apart, so that it stays on one line', async () => {
+  const { splitAtSymbols } = await module('components/dom');
+  assert.deepEqual(splitAtSymbols('0 USDC-1 left'), ['0 ', 'USDC-1', ' left']);
+  assert.deepEqual(splitAtSymbols('5 ALT on 2027-01-10'), ['5 ALT on 2027-01-10']);
+});
+
+test('a form names no deposit while the track depends on the content', async () => {
+  const { depositCost } = await module('screens/propose');
+  const { chain } = await module('model/session');
+  chain.parameters = [{ name: 'any', track: 'text' }];
+  const tracks = [{ track: 'text', deposit: '100000000' }];
+  const page = { data: { kinds: { tracks } }, state: { typed: {}, documents: [] } };
+  const round = depositCost(page, { kind: 'round', track: null });
+  assert.doesNotMatch(round.text + round.remedy, /\d/);
+  assert.ok(round.isLowerBound);
+  assert.match(depositCost(page, { kind: 'text' }).text, /of 100 ALT/);
+});
+
+test('a shortfall is that of the chosen deposit, not of the dry run’s minimum', async () => {
+  const { forChosenDeposit } = await module('screens/submission');
+  const adjusted = (draft) => {
+    const problem = { code: 'bank.insufficient_funds', facts: { needed: { value: '400000000' } } };
+    return forChosenDeposit(problem, { actions: [], ...draft }, '400000000');
+  };
+  assert.equal(adjusted({}).facts.needed.value, '2000000000');
+  assert.match(adjusted({}).remedy, /minimum deposit of 400 ALT/);
+  assert.equal(adjusted({ isMinimumDeposit: true }).facts.needed.value, '400000000');
+  assert.match(adjusted({ proposal: 3 }).remedy, /the full amount needs more/);
+});

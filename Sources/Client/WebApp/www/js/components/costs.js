@@ -14,6 +14,7 @@ import { nativeBudgets, withoutStreamTransfers } from '../model/treasury/streams
 /**
  * @typedef {object} Cost
  * @property {bigint} [amount] the lowest cost, without the fee
+ * @property {boolean} [isLowerBound] whether the real cost can be far higher
  * @property {string} [text] describes that amount, such as “a deposit of 100 ALT”
  * @property {string} [payer] by default, the active account
  * @property {string} [remedy] a cheaper alternative, offered on a shortfall
@@ -100,6 +101,7 @@ function balanceOf(page, address) {
  */
 export function costNotice(page, cost = {}) {
   const { amount = 0n, text, payer = me?.address, remedy = '' } = cost;
+  const bound = cost.isLowerBound ? 'at least' : 'about';
   const balance = payer ? balanceOf(page, payer) : undefined;
   const isMotion = Boolean(membershipIn(payer));
   // A fee alone may drain an account, but a payment must leave the minimum balance.
@@ -111,7 +113,7 @@ export function costNotice(page, cost = {}) {
     isMotion && small('This opens a motion: you pay the fee and a refundable deposit yourself.'),
     balance !== undefined &&
       balance < needed &&
-      caution('care small', `You need about ${chain.lacks(needed - balance)} more.`, [
+      caution('care small', `You need ${bound} ${chain.lacks(needed - balance)} more.`, [
         !text && available,
         ` ${fundingAdvice(String(payer), needed - balance)} ${remedy}`,
       ]),

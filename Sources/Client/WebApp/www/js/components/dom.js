@@ -127,6 +127,21 @@ const VALUE = /\b(?:[a-z]*\d[\w…]*(?:[.,:\u202f]\d+)*%?|[A-Z][A-Z\d-]+\b)/.sou
 const VALUES = new RegExp(`(${VALUE}(?: ${VALUE})*)`);
 
 /**
+ * The odd parts are user tokens' symbols, which must not wrap at their hyphen.
+ * @param {string} text
+ */
+export const splitAtSymbols = (text) => text.split(/\b([A-Z][A-Z\d]{1,11}-\d+)\b/);
+
+/** @param {string} text */
+function literal(text) {
+  const span = (properties) => Object.assign(document.createElement('span'), properties);
+  const element = span({ className: 'literal', translate: false });
+  element.append(...splitAtSymbols(text).map((part, index) =>
+    (index % 2 ? span({ className: 'symbol', textContent: part }) : part)).filter(Boolean));
+  return element;
+}
+
+/**
  * Hides the values in a text from the browser's translator, which may reformat them.
  * @type {(text: string, parent: Element | null) => Node[]}
  */
@@ -135,8 +150,7 @@ function textNodes(text, parent) {
   // These cannot contain elements.
   if (parts.length > 1 && parent?.matches('option, title')) parent.setAttribute('translate', 'no');
   if (parts.length === 1 || parent?.closest('[translate=no]')) return [new Text(text)];
-  return parts.map((part, index) => (index % 2 ? Object.assign(document.createElement('span'),
-    { className: 'literal', translate: false, textContent: part }) : new Text(part)));
+  return parts.map((part, index) => (index % 2 ? literal(part) : new Text(part)));
 }
 
 class Slot {

@@ -301,7 +301,7 @@ function seatingTracks(data, { kind }, typed) {
  * The deposit, as far as the form can tell. The review's dry run determines the final track.
  * @type {(page: Record<string, any>, kind: Record<string, any>) => object}
  */
-function depositCost({ data, data: { kinds, draft }, state: { typed, documents } }, kind) {
+export function depositCost({ data, data: { kinds, draft }, state: { typed, documents } }, kind) {
   if (draft) return { payer: draft.proposer, text: 'any top-up that the revised deposit needs' };
   const parameter = chain.entry(typed['0.name']) ?? chain.parameters[0];
   const poll = typed.rules === 'charter' ? 'constitution' : 'text';
@@ -312,9 +312,15 @@ function depositCost({ data, data: { kinds, draft }, state: { typed, documents }
     .at(tracks ? -1 : 0);
   const isMinimum = typed.deposit === 'minimum';
   const amount = depositTopUp(full, 0n, isMinimum);
+  const canLower = !isMinimum && hasCommunity(chain) && isDraftable(kind);
+  if (!tracks) {
+    return { amount, isLowerBound: true,
+      text: 'a refundable deposit that depends on what you propose (the review shows it)',
+      remedy: canLower ? 'Or choose the minimum deposit below.' : '' };
+  }
   const bound = ['text', 'poll'].includes(kind.kind) && !documents.length ? '' : 'at least ';
   return { amount, text: `a refundable deposit of ${bound}${chain.exact(amount)}`,
-    remedy: isMinimum || !hasCommunity(chain) || !isDraftable(kind) ? ''
+    remedy: !canLower ? ''
       : `Or choose the minimum deposit of ${bound}${chain.exact(depositTopUp(full, 0n, true))} below.` };
 }
 

@@ -95,6 +95,26 @@ function submission(draft, deposit) {
 }
 
 /**
+ * A dry run uses the minimum deposit, a fifth. If the account cannot pay even that, the shortfall
+ * must still be that of the deposit which the user chose.
+ * @type {(problem: Fields, draft: Fields, minimum: string) => Fields}
+ */
+export function forChosenDeposit(problem, draft, minimum) {
+  const { code, facts } = problem;
+  const isShort = code === 'bank.insufficient_funds' && facts?.needed?.value === minimum;
+  if (!isShort || draft.isMinimumDeposit || isSuspension(draft)) return problem;
+  const text = chain.exact(minimum);
+  // A revision's minimum is less what it has deposited, so the full top-up is unknown.
+  const needed = draft.proposal ? minimum : `${BigInt(minimum) * 5n}`;
+  return Object.assign(problem, {
+    facts: { ...facts, needed: { ...facts.needed, value: needed } },
+    remedy: draft.proposal
+      ? `${text} reaches only the minimum deposit; the full amount needs more.`
+      : `The minimum deposit of ${text} is also more than is available.`,
+  });
+}
+
+/**
  * Only the ledger knows the track and the deposit, so they come from a dry run.
  * @param {Fields} draft
  */
@@ -110,7 +130,8 @@ async function tried(draft) {
   };
   return trial(draft.proposal ? '0' : '1').catch((problem) => {
     if (problem.code !== 'gov.deposit_too_low') throw problem;
-    return trial(problem.facts.minimum.value);
+    const minimum = problem.facts.minimum.value;
+    return trial(minimum).catch((error) => Promise.reject(forChosenDeposit(error, draft, minimum)));
   });
 }
 
@@ -288,7 +309,8 @@ async function proposalReview(draft) {
   if (problem) {
     const share = isSuspension(draft) ? 'the' : 'at least a fifth of the';
     const rule = `Submitting needs ${share} full deposit, in unstaked tokens.`;
-    return { ...outline, problem, terms: [['Deposit', rule, refund]], actions: [], command: [] };
+    const terms = [['Deposit', rule, refund]];
+    return { ...outline, problem, remedy: problem.remedy, terms, actions: [], command: [] };
   }
   await Promise.all(proposal.actions.map(learnCode));
   const required = BigInt(proposal.deposit.required);
