@@ -100,3 +100,15 @@ test('a shortfall is that of the chosen deposit, not of the dry run’s minimum'
   assert.equal(adjusted({ isMinimumDeposit: true }).facts.needed.value, '400000000');
   assert.match(adjusted({ proposal: 3 }).remedy, /the full amount needs more/);
 });
+
+test('an amount field takes its token’s bare symbol while that is unique', async () => {
+  const { readScalar } = await module('components/forms');
+  const read = (text, unit, ...others) =>
+    readScalar({ type: 'amount', unit, assets: [unit, ...others] }, new Map([['a', text]]), 'a');
+  const token = (symbol) => ({ asset: 2, symbol, decimals: 6 });
+  for (const text of ['5', '5usdc', '5 USDC', '5 usdc-1'])
+    assert.equal(read(text, USDC), '5000000');
+  assert.throws(() => read('5 usdc', USDC, token('usdc-2')), /is in USDC-1/);
+  assert.throws(() => read('5 gold', USDC, token('gold-2')), /is in USDC-1/);
+  assert.throws(() => read('5 alt', token('alt-2')), /is in ALT-2/);
+});

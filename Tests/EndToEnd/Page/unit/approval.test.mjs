@@ -117,7 +117,8 @@ test('a reopened vote takes ticks only for winners and options that still qualif
 
   globalThis.sessionStorage = { getItem: () => null };
   const weight = { ballot: { approved: [0, 2] } };
-  const form = (proposal) => approvalForm({ data: { proposal, weight }, state: {}, query: new Map() });
+  const form = (proposal) =>
+    approvalForm({ data: { proposal, weight }, state: {}, query: new Map() });
   const disabled = (value) =>
     Array.isArray(value)
       ? value.flatMap(disabled)

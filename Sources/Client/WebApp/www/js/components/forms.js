@@ -2,8 +2,8 @@
 // path of a field, such as `0.payments.1.amount`, is the name of its input.
 
 import { NumberError, addressBytes, inputText, parseAmount, parseInteger, parsePeriod, parseRatio,
-  utf8 } from '../client/index.js';
-import { capital, localized } from '../model/text/format.js';
+  splitAmount, utf8 } from '../client/index.js';
+import { bareSymbol, capital, localized, ownsBareSymbol } from '../model/text/format.js';
 import { pageProblem } from '../model/node.js';
 import { addressNamed, chain } from '../model/session.js';
 import { html } from './dom.js';
@@ -31,6 +31,17 @@ export function parseField(typed, name, parse, options) {
   }
 }
 
+/**
+ * Completes `5 usdc` to `5 usdc-1` if that is the field's asset, and none of `assets` shares the
+ * symbol. The text never chooses the asset.
+ * @type {(text: string, unit: any, assets?: any[]) => string}
+ */
+export function withFullSymbol(text, unit, assets = [unit]) {
+  const [number, symbol] = splitAmount(text.trim());
+  const isBare = symbol !== '' && symbol.toLowerCase() === bareSymbol(unit);
+  return isBare && ownsBareSymbol(unit, [chain, ...assets]) ? `${number} ${unit.symbol}` : text;
+}
+
 const matching = (pattern) => (text) => pattern.exec(text.toLowerCase())?.[0];
 
 const units = { ms: 'duration', ratio: 'ratio', baseUnits: 'amount' };
@@ -50,7 +61,8 @@ const types = {
     'Enter 2 to 12 letters or digits, starting with a letter.'],
   duration: [parsePeriod, 'Enter a duration, such as 2h, 3 days or 12 months.'],
   ratio: [parseRatio, 'Enter a ratio, such as 12% or 1/3.'],
-  amount: [(text, { unit = chain }) => parseAmount(text, unit)],
+  amount: [(text, { unit = chain, assets }) =>
+    parseAmount(withFullSymbol(text, unit, assets), unit)],
   time: [(text) => new Date(text).getTime() || null, 'Choose a date and time.'],
 };
 
@@ -104,7 +116,8 @@ export function read(fields, typed, path, assets, parentUnit = chain) {
         read(field.fields, typed, `${place}.${index}`, assets, unit));
     } else if (type === 'object') values[name] = read(field.fields, typed, place, assets, unit);
     else {
-      values[type === 'time' ? `${name}Ms` : name] = readScalar({ ...field, unit }, typed, place);
+      values[type === 'time' ? `${name}Ms` : name] =
+        readScalar({ ...field, unit, assets }, typed, place);
     }
   }
   if (values.kind === 'linear') values.cliffMs ??= values.startMs;

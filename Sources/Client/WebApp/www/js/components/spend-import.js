@@ -65,7 +65,7 @@ export function roundAction(imported, typed, assets) {
   const [{ asset }] = rows;
   const unit = [nativeAsset(), ...assets].find((each) => each.asset === asset);
   const [budget, over] = ROUND_FIELDS.map((field) =>
-    readScalar({ ...field, unit }, typed, `0.${field.name}`),
+    readScalar({ ...field, unit, assets }, typed, `0.${field.name}`),
   );
   const large = rows.find(({ amount }) => BigInt(amount) > BigInt(budget));
   if (large) {

@@ -8,7 +8,7 @@ import { asTyped, date, inUnits } from '../model/text/format.js';
 import { labelOf } from '../model/text/labels.js';
 import { budgetShortfall, milestonesOf, streamKind } from '../model/treasury/streams.js';
 import { costNotice } from './costs.js';
-import { Mistake, handOver, parseField, readScalar, reading } from './forms.js';
+import { Mistake, handOver, parseField, readScalar, reading, withFullSymbol } from './forms.js';
 import {
   button,
   field,
@@ -62,6 +62,7 @@ function paymentForm(stream, unit, page) {
   /** @param {FormData} typed */
   const submit = (typed) => {
     const to = isGrant ? recipient : readScalar({ type: 'account', required: true }, typed, 'to');
+    typed.set('amount', withFullSymbol(String(typed.get('amount')), unit));
     const amount = parseField(typed, 'amount', parsePositiveAmount, unit);
     const delay = membershipIn(managed?.manager)?.delay;
     const shortfall = !isGrant && budgetShortfall(stream, BigInt(amount), unit, delay);

@@ -5,7 +5,7 @@ import { rightsOf } from '../model/accounts/authority.js';
 import { inUnits } from '../model/text/format.js';
 import { actorFor, chain, me } from '../model/session.js';
 import { costNotice } from '../components/costs.js';
-import { parseField, readScalar, reading } from '../components/forms.js';
+import { parseField, readScalar, reading, withFullSymbol } from '../components/forms.js';
 import { asked, column, field, form, goTo, heading, link, select, who }
   from '../components/parts.js';
 
@@ -20,6 +20,7 @@ export function view(page) {
     [each.asset, `${inUnits(each.amount, each)} available`]) ?? [];
   const review = reading((typed) => {
     const unit = account?.balances.find(({ asset }) => String(asset) === typed.get('asset'));
+    typed.set('amount', withFullSymbol(typed.get('amount'), unit ?? chain, account?.balances));
     parseField(typed, 'amount', parsePositiveAmount, unit ?? chain);
     typed.set('to', readScalar({ type: 'account', required: true }, typed, 'to'));
     if (as) typed.set('as', as);

@@ -3,7 +3,7 @@
 import { addressBytes } from '../../client/index.js';
 import { approvalLabelProblem } from '../governance/governance.js';
 import { book, chain } from '../session.js';
-import { inUnits } from '../text/format.js';
+import { bareSymbol, inUnits, ownsBareSymbol } from '../text/format.js';
 import { isAddress, isEmail, readTitle } from './cells.js';
 import { ListError } from './csv.js';
 
@@ -17,16 +17,13 @@ export const nativeAsset = () => ({ asset: 0, symbol: chain.symbol, decimals: ch
 /** The most assets that a screen lists. */
 export const ASSETS_MAX = 500;
 
-/** @param {Unit} unit */
-const short = ({ symbol }) => symbol.toLowerCase().replace(/-\d+$/, '');
-
 /**
  * Tests whether a column's title is an asset's symbol, with or without a user token's number. If
  * the chain has too many assets to list, any unknown title that could be a symbol counts as one.
  * @type {(all: Unit[]) => (title: string) => boolean}
  */
 export const symbolTest = (all) => (title) =>
-  [chain, ...all].some((unit) => [unit.symbol.toLowerCase(), short(unit)].includes(title)) ||
+  [chain, ...all].some((unit) => [unit.symbol.toLowerCase(), bareSymbol(unit)].includes(title)) ||
   (all.length >= ASSETS_MAX &&
     /^[a-z][a-z\d]{1,11}(-\d+)?$/.test(title) &&
     readTitle(title).meaning !== 'amount');
@@ -39,11 +36,8 @@ export const symbolTest = (all) => (title) =>
  */
 export function withShortSymbols(assets, all) {
   if (all.length >= ASSETS_MAX) return assets;
-  const aliases = assets.filter((unit) => {
-    const namesakes = [chain, ...all].filter((each) => short(each) === short(unit));
-    return namesakes.length === 1 && namesakes[0].symbol === unit.symbol;
-  });
-  return [...assets, ...aliases.map((unit) => ({ ...unit, symbol: short(unit) }))];
+  const aliases = assets.filter((unit) => ownsBareSymbol(unit, [chain, ...all]));
+  return [...assets, ...aliases.map((unit) => ({ ...unit, symbol: bareSymbol(unit) }))];
 }
 
 /**

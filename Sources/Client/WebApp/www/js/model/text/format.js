@@ -146,3 +146,15 @@ export function spanText(span) {
     .find(([, each]) => span % each === 0);
   return span / length + unit;
 }
+
+/**
+ * In lower case, and without a user token's number.
+ * @param {{symbol: string}} unit
+ */
+export const bareSymbol = ({ symbol }) => symbol.toLowerCase().replace(/-\d+$/, '');
+
+/** @type {(unit: {symbol: string}, all: {symbol: string}[]) => boolean} */
+export function ownsBareSymbol(unit, all) {
+  const namesakes = all.filter((each) => bareSymbol(each) === bareSymbol(unit));
+  return namesakes.length === 1 && namesakes[0].symbol === unit.symbol;
+}
