@@ -198,11 +198,11 @@ import Testing
         #expect(try net.skipToEnd(of: id) == .executed)
     }
 
-    @Test(arguments: [(9_000, .executed), (90_000, .failed)] as [(UInt64, ProposalStatus)])
-    func `a winning committee's seating fails the round only if it was cheaper`(
+    @Test(arguments: [(900, .executed), (9_000, .failed)] as [(UInt64, ProposalStatus)])
+    func `a winning committee's seating fails the round only if its bid needs more`(
         amount: UInt64, status: ProposalStatus
     ) throws {
-        let id = try net.propose([.round(budget: amount, [amount], to: [CommitteeWorld.board])])
+        let id = try net.propose([.round(budget: 9_000, [amount], to: [CommitteeWorld.board])])
         try net.tick([0], on: id, by: 0..<12)
         try net.enactQuickly(.appointing())
         #expect(try net.skipToEnd(of: id) == status)

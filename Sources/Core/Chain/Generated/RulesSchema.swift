@@ -350,13 +350,6 @@ extension Revision {
 }
 
 extension Revision {
-    /// A seating during a funding vote needs only that vote's thresholds, not its periods too.
-    public var comparesOnlyThresholds: Bool {
-        self >= .seven
-    }
-}
-
-extension Revision {
     /// Only Yes/No polls, recalls, suspensions and upgrades can get a second call.
     public var needsQuorumToPay: Bool {
         self >= .seven

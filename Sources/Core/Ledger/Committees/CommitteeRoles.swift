@@ -36,11 +36,10 @@ enum CommitteeRoles {
             let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
             let spent = spendTrack(of: beneficiary, in: vote, context.earlier + [decision], state)
             let tracks = [try decision.rules.need().track, spent].compactMap(\.self)
-            // Otherwise a cheaper vote could swap the members before the funds arrive.
-            let covers =
-                context.block.revision.comparesOnlyThresholds
-                ? seating.row.coversThresholds : seating.row.covers
-            if let vote, seating.height > vote.openedHeight, !covers(tracks, context.parameters) {
+            // Otherwise a shorter, cheaper vote could swap the members before the funds arrive.
+            if let vote, seating.height > vote.openedHeight,
+                !seating.row.covers(tracks, context.parameters)
+            {
                 throw .committee(.seatedDuringVote(address))
             }
             // Since version 6, a vote cannot raise a committee's price above its own.
