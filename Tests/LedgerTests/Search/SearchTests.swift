@@ -88,7 +88,7 @@ private struct Search {
             )
         }
         var restart = dice.oneIn(3) ? day(1 + dice.next() % days) : nil
-        var needsUpgrade = net.revision < revision
+        var nextUpgradeVote = launch
         // A petition and long epochs can delay the upgrade by months.
         while net.now < day(outcomes.since == nil ? 365 : quietDays + days) {
             for ((owner, tokens), time) in joiners where time <= net.now {
@@ -105,9 +105,9 @@ private struct Search {
             try holders.look()
             // A snapshot is as coarse as the epochs, which must stay shorter than a day.
             for _ in 0..<(net.now < day(quietDays) ? 8 : 0) { try net.append([]) }
-            if needsUpgrade, !net.isInOpeningDelay {
+            if net.revision < revision, net.now >= nextUpgradeVote, !net.isInOpeningDelay {
                 try holders.pass(.upgrade(UpgradePlan(name: "next", version: revision.version)))
-                needsUpgrade = false
+                nextUpgradeVote = net.now.advanced(by: 70 * Self.day)
             }
             if let time = restart, net.now >= time {
                 try net.restart()
