@@ -103,8 +103,9 @@ private struct Search {
                 continue
             }
             try holders.look()
-            // A snapshot is as coarse as the epochs, which must stay shorter than a day.
-            for _ in 0..<(net.now < day(quietDays) ? 8 : 0) { try net.append([]) }
+            // A snapshot is as coarse as the epochs. Long ones would leave out a holder who joined.
+            for _ in 0..<(net.now < day(max(quietDays, 8)) ? 8 : 0) { try net.append([]) }
+            // Under version 6, the attacker can delay the vote past the ballots, and then veto it.
             if net.revision < revision, net.now >= nextUpgradeVote, !net.isInOpeningDelay {
                 try holders.pass(.upgrade(UpgradePlan(name: "next", version: revision.version)))
                 nextUpgradeVote = net.now.advanced(by: 70 * Self.day)

@@ -10,11 +10,13 @@ extension Devnet {
         get throws { try genesis().chainID.text.hasPrefix("demo-") }
     }
 
+    private var bidsPath: String { path + "/" + DemoStory.bids.file }
+
     /// Sends the sample community's transactions through this binary's own commands.
     func playDemo() async throws {
         let steps = DemoStory.steps
-        try DurableFile.create(
-            path + "/" + DemoStory.bids.file, with: Array(DemoStory.bids.text.utf8))
+        try DurableFile.create(bidsPath, with: Array(DemoStory.bids.text.utf8))
+        defer { try? FileManager.default.removeItem(atPath: bidsPath) }
         defer { Console.showInPlace("") }
         for (index, step) in steps.enumerated() {
             Console.showInPlace(
@@ -35,7 +37,7 @@ extension Devnet {
     private func localized(_ command: [String]) -> [String] {
         let member = DevnetFounder.accounts.firstIndex(of: command.last ?? "") ?? 0
         return command.map { $0 == nodes[0].name ? nodes[member % nodes.count].name : $0 }
-            .map { $0 == DemoStory.bids.file ? path + "/" + $0 : $0 }
+            .map { $0 == DemoStory.bids.file ? bidsPath : $0 }
     }
 
     private func run(_ commands: [[String]]) throws {
