@@ -43,6 +43,8 @@ final class Cluster {
         var genesis = members.genesis(
             accounts: accounts,
             [("consensus.blockInterval", blockInterval), ("consensus.idleInterval", idleInterval)])
+        // As the nodes do when they read the file.
+        genesis.parameters.raiseCommitteeDelay(for: genesis.revision)
         editGenesis(&genesis)
         self.genesis = genesis
         let folder = NSTemporaryDirectory() + "althing-benchmark-\(UUID().uuidString)"

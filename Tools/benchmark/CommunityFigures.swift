@@ -48,7 +48,9 @@ enum CommunityFigures {
             title: "t", body: "", decisions: [.community(.fundingRound(round))],
             deposit: Amount(10_000_000))
         let proposal = CommunityAction.propose(ProposalSubmission(draft), discussion: 0)
-        let submissions = (0..<8).map { chain.transaction([.community(proposal)], from: $0) }
+        let submissions = (0..<8).map {
+            chain.transaction([.community(proposal)], from: $0, gas: 7_000_000)
+        }
         let (time, gas) = chain.cost(of: submissions, times: 9)
         add("propose 32 streamed bids", (time / 8, UInt64(gas / 8)), to: &report)
     }
