@@ -170,9 +170,10 @@ public final class AccountList {
 
     /// The title of the amounts in lower case, if it has no unit and so may be one, like `USDC`.
     package var bareAmountTitle: String? {
-        guard layout.hasHeader, let index = layout[.amount], unit(of: .amount).isEmpty else {
-            return nil
-        }
+        // Anyone can create a token, which must not take over a usual title such as `Value`.
+        guard layout.hasHeader, let index = layout[.amount], unit(of: .amount).isEmpty,
+            headings[index].meaning != .amount
+        else { return nil }
         return table.titles[index].lowercased()
     }
 

@@ -57,7 +57,8 @@ test('an amount column whose title is an asset’s symbol is in that asset', () 
   for (const title of ['USDC', ' usdc ', 'Usdc-1', 'Amount (USDC)'])
     assert.equal(read(title), '500 of 1');
   for (const title of ['ALT', 'Salary']) assert.equal(read(title), '5000000 of 0');
-  assert.equal(read('Amount', [token('amount-1', 1)]), '5000000 of 0');
+  for (const title of ['amount', 'value', 'balance', 'tokens'])
+    assert.equal(read(title, [token(`${title}-1`, 1)]), '5000000 of 0');
   assert.throws(() => read('USDC', [usdc, token('usdc-2', 2)]), /found “usdc”/);
   assert.throws(() => read('USDC', [usdc], '5 ALT'), /conflicting assets/);
   assert.throws(() => listPayments(open('USDC', [usdc]), [nativeAsset()]), /found “usdc”/);

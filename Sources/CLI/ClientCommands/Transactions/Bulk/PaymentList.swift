@@ -34,7 +34,7 @@ struct PaymentList {
     ) async throws {
         let list = try AccountList(file: file, options)
         let native = builder.chain.symbol
-        if let title = list.bareAmountTitle, title != "amount", AssetBook.isSymbol(title),
+        if let title = list.bareAmountTitle, AssetBook.isSymbol(title),
             try await builder.assets(in: ["1" + title]).has(symbol: title)
         {
             list.assume(unit: title)

@@ -59,14 +59,15 @@ function refusal(problems) {
 }
 
 /**
- * The title `USDC` has the same unit as `Amount (USDC)`. No token can claim the title `Amount`.
+ * The title `USDC` has the same unit as `Amount (USDC)`. No token can claim a usual title.
  * @type {(table: ReturnType<typeof assignColumns>, options: ListOptions) => string | undefined}
  */
 function amountUnit({ columns, headings, titles }, { isSymbol }) {
   const at = columns.indexOf('amount');
   if (at < 0) return undefined;
   const title = titles[at].trim().toLowerCase();
-  return headings[at].unit || (title !== 'amount' && isSymbol?.(title) ? title : undefined);
+  const { unit, meaning } = headings[at];
+  return unit || (meaning !== 'amount' && isSymbol?.(title) ? title : undefined);
 }
 
 export class AccountList {
