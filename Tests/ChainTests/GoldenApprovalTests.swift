@@ -31,8 +31,18 @@ import Testing
             row: Parameters.standard.row(.text))
         vote.approval = ApprovalTally(options: [.init(cost: 1, votes: 2)], capacity: 2)
         try expect(vote, endsWith: "01 \(one + two) \(two) 01 00")
+        vote.approval?.finalists = Finalists([0])
+        try expect(vote, endsWith: "\(two) 01 01 0100")
         vote.election = ElectionTally(seats: 1, threshold: 1, votes: [])
         #expect(throws: DecodeError.self) { try ProposalVote(decoding: vote.encoded()) }
+    }
+
+    @Test func `a ranked vote's finalist follows its leader`() throws {
+        var tally = RankedTally(spendTracks: [nil, nil])
+        tally.finalists = Finalists([])
+        try expect(tally, endsWith: "00 02 00")
+        (tally.leader, tally.finalists) = (1, Finalists([1]))
+        try expect(tally, endsWith: "0101 02 0101")
     }
 
     @Test func `winners follow the election flag, and are never empty`() throws {

@@ -124,11 +124,8 @@ extension Sentences {
         approval.ballot
             A ballot must approve 1 to {options} distinct options, in ascending order.
             - To approve none of them, vote no.
-        approval.option_lost
-            Option {number} has lost, and a reopened vote cannot bring it back.
-            - Approve only winners and options that still qualify, or vote no.
         approval.none_approved
-            no option had enough approval
+            no option had enough approval in time
 
         """
 }

@@ -266,7 +266,7 @@ extension FuzzTarget {
         Decoder(RankingCast.self),
         Decoder(ApprovalCast.self), Decoder(ApprovalPoll.self), Decoder(PollOption.self),
         Decoder(FundingRound.self) { _ = $0.decisions }, Decoder(Bid.self),
-        Decoder(ApprovalTally.Option.self),
+        Decoder(ApprovalTally.Option.self), Decoder(Finalists.self),
         Decoder(ApprovalTally.self) { _ = $0.leaders(among: Array($0.options.indices)) },
         Decoder(RankedTally.self),
         Decoder(TreasuryIntegral.self),

@@ -167,35 +167,36 @@ import Testing
         #expect(committee?.tracks.max() == track)
     }
 
-    @Test(arguments: [[0], [1]])
-    func `other winners after a reopening restart the petition to cancel`(second: [Int]) throws {
-        let id = try net.propose([.round(budget: 9_000, [9_000, 8_000])])
-        try net.tick([0, 1], on: id, by: 0..<6)
+    @Test(arguments: [[0, 1], [1], [1, 2], [2]])
+    func `a reopened vote only confirms or drops its winners`(second: [Int]) throws {
+        let id = try net.propose([.round(budget: 9_000, [5_000, 4_000, 3_000])])
+        try net.tick([0, 1, 2], on: id, by: 0..<6)
         try net.wait(for: id, toLeave: .voting)
         try net.petition(.cancel, id, signers: 1)
         try net.petition(.reopen, id, signers: 2)
+        // A winner that has fallen below the line can still be defended.
+        try net.vote(BallotWeights(no: 10_000), on: id, by: Community.accounts[0..<6])
         try net.tick(second, on: id, by: 0..<6)
-        try net.wait(for: id, toLeave: .voting)
-        let proposal = try net.proposal(id)
-        #expect(proposal.winners.map(Int.init) == second)
-        #expect((proposal.petitions.cancel == 0) == (second == [1]))
-        #expect(
-            try net.petition(.cancel, id, signers: 1)
-                == (second == [1] ? "ok" : "gov.already_signed"))
-        #expect(try net.skipToEnd(of: id) == .executed)
-        #expect(payees[0...1].map { net.tokens(of: $0) > 0 } == [second == [0], second == [1]])
+        #expect(try net.skipToEnd(of: id) == (second == [2] ? .rejected : .executed))
+        #expect((0...2).filter { net.tokens(of: payees[$0]) > 0 } == second.filter { $0 < 2 })
+        #expect(try net.proposal(id).petitions.cancel > 0)
+        let full = try net.view(id)
+        for _ in 0..<4 { try net.skip(days: 45) }
+        #expect(try #require(ArchivedProposal(full)).restoring(net.view(id)) != nil)
     }
 
-    @Test func `a reopened vote takes no tick for an option that has lost`() throws {
-        let id = try net.propose([.round(budget: 9_000, [9_000, 8_000])])
-        try net.tick([0], on: id, by: 0..<3)
-        try net.wait(for: id, toLeave: .voting)
-        try net.petition(.reopen, id, signers: 2)
-        #expect(try net.attempt(net.view(id).ballot(approving: [0, 1])) == "approval.option_lost")
-        // A winner that has fallen below the line can still be defended.
-        try net.vote(BallotWeights(no: 10_000), on: id, by: Community.accounts[3..<7])
-        try net.tick([0], on: id, by: 7..<12)
-        #expect(try net.skipToEnd(of: id) == .executed)
+    @Test func `hidden stake cannot choose a winner after a tie has used up the extensions`() throws
+    {
+        let id = try net.propose([.round(budget: 9_000, [9_000, 9_000, 9_000])])
+        try net.tick([0, 1], on: id, by: 0..<3)
+        for flip in 1...6 {
+            let end = try #require(try net.proposal(id).vote?.end)
+            try net.sendNext(at: end.lowered(by: Milliseconds.hour))
+            try net.tick([flip % 2], on: id, by: 3..<4)
+        }
+        #expect(try net.proposal(id).vote?.finalists == [1])
+        try net.tick([2], on: id, by: 3..<12)
+        #expect(try net.skipToEnd(of: id) == .rejected && net.tokens(of: payees[2]) == 0)
     }
 
     @Test(arguments: [(900, .executed), (9_000, .failed)] as [(UInt64, ProposalStatus)])

@@ -55,11 +55,41 @@ import Testing
         #expect(try net.proposal(id).vote?.passesReduced == true)
     }
 
+    @Test(arguments: [[2, 1, 3], [3, 1, 2]] as [[UInt8]])
+    func `a reopened vote only confirms or drops its winner`(ranks: [UInt8]) throws {
+        let net = try Mainnet()
+        let id = try net.submit(bids(10, 20))
+        try net.rank([1, 2, 3], on: id, by: people[..<3])
+        try net.wait(for: id, toLeave: .voting)
+        try net.petition(.reopen, id, signers: 2)
+        try net.rank(ranks, on: id, by: people[3...])
+        #expect(try net.outcome(of: id) == (ranks[0] == 2 ? .executed : .rejected))
+        #expect(paid(net) == [ranks[0] == 2 ? 10 : 0, 0])
+    }
+
+    @Test(arguments: [[1, 3, 2], [2, 3, 1]] as [[UInt8]])
+    func `hidden stake cannot choose a winner once the extensions are used up`(last: [UInt8]) throws
+    {
+        let net = try Mainnet()
+        let id = try net.submit(bids(10, 20))
+        let rankings: [[UInt8]] = [last, last[0] == 1 ? [2, 3, 1] : [1, 3, 2]]
+        try net.rank(last, on: id, by: people[..<3])
+        for flip in 1...5 {
+            let end = try #require(try net.proposal(id).vote?.end)
+            try net.sendNext(at: end.lowered(by: Milliseconds.hour))
+            try net.rank(rankings[flip % 2], on: id, by: people[..<3])
+        }
+        try net.wait(hours: 12)
+        try net.rank([3, 1, 2], on: id, by: people)
+        #expect(try net.proposal(id).vote?.finalists == (last[0] == 1 ? [] : [0]))
+        #expect(try net.outcome(of: id) == .rejected && paid(net) == [0, 0])
+    }
+
     @Test(.slow, arguments: [true, false])
-    func `signatures to cancel count only against the winner that they were given for`(
+    func `under version 6, signatures to cancel count only against their winner`(
         changes: Bool
     ) throws {
-        let net = try Mainnet()
+        let net = try Mainnet(.six)
         let id = try net.submit(bids(10, 20))
         try net.rank([1, 2, 3], on: id, by: people[..<3])
         try net.wait(for: id, toLeave: .voting)

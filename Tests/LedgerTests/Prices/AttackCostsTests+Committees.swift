@@ -111,7 +111,7 @@ extension AttackCostsTests {
         #expect(try board.net.outcome(of: id) == (budget > 100 ? .rejected : .executed))
     }
 
-    @Test func `a tie cannot use up an election's extensions`() throws {
+    @Test func `a tie that uses up an election's extensions seats nobody unseen`() throws {
         let board = try ContestedBoard(stake: 1_000)
         let (net, people) = (board.net, Community.operators)
         let id = try board.holdElection(favourites: 5)
@@ -120,7 +120,6 @@ extension AttackCostsTests {
             try net.send(board.ballot(in: id, for: people), from: voter)
         }
         func vote() throws -> ProposalVote { try #require(net.proposal(id).vote) }
-        let first = try vote()
         // Each flip comes just before the end.
         for flip in 0..<6 {
             while try net.now.advanced(by: Milliseconds.hour) < vote().end {
@@ -128,10 +127,8 @@ extension AttackCostsTests {
             }
             try net.send(board.ballot(in: id, for: people[..<4] + [people[5 - flip % 2]]))
         }
-        #expect(try vote().end == first.end.advanced(by: first.row.confirm))
-        // A last-minute No that defeats the election still leaves time to respond.
-        try net.vote(BallotWeights(no: 10_000), on: id, by: people[2..<4])
-        #expect(try !vote().isPassing && vote().end == net.now.advanced(by: first.row.confirm))
+        #expect(try vote().finalists == [0, 1, 2, 3, 5])
+        #expect(try vote().winners == [0, 1, 2, 3, 5])
     }
 
     @Test(arguments: budgets)

@@ -182,8 +182,7 @@ enum StoredRejections {
         case .bidAboveBudget: .notApproval(ProposalID(7))
         case .notApproval: .approvalRequired(ProposalID(7))
         case .approvalRequired: .approvalInvalid(options: 3)
-        case .approvalInvalid: .optionLost(number: 3)
-        case .optionLost: nil
+        case .approvalInvalid: nil
         }
     }
 

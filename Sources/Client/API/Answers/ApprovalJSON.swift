@@ -8,7 +8,7 @@ public struct ApprovalTallyJSON: Codable, Hashable, Sendable {
     public let votes: [Amount]
     /// What an option needs for the track's approval and Minimum Yes, at the present turnout.
     public let needed: Amount
-    /// The options that would pass as yes/no proposals, ascending.
+    /// The options that can still win and would pass as yes/no proposals, ascending.
     public let qualified: [UInt8]
     /// The options that would win now, ascending.
     public let winners: [UInt8]

@@ -58,6 +58,9 @@ public struct TallyJSON: Codable, Hashable, Sendable {
     /// Only in an approval vote. The other fields then count a ballot that approves any option as
     /// a Yes, and `passing` says whether there are winners.
     public let approval: ApprovalTallyJSON?
+    /// The only options that can still win. Absent unless a ranked or approval vote was reopened,
+    /// or took a ballot when it could no longer be extended in full.
+    public let finalists: [UInt8]?
     /// Absent unless the vote is tied.
     public let tie: TieJSON?
 
@@ -85,6 +88,7 @@ public struct TallyJSON: Codable, Hashable, Sendable {
         secondCall = SecondCallJSON(vote)
         ranked = RankedTallyJSON(vote)
         approval = ApprovalTallyJSON(vote)
+        finalists = vote?.finalists
         tie = TieJSON(vote)
     }
 }

@@ -5,7 +5,7 @@ import Ledger
 public struct RankedTallyJSON: Codable, Hashable, Sendable {
     /// The power that prefers the row to the column. The last row and column are `none`.
     public let matrix: [[Amount]]
-    /// The options that would pass as yes/no proposals.
+    /// The options that can still win and would pass as yes/no proposals.
     public let qualified: [UInt8]
     /// The option that would win now; absent if none qualifies.
     public let leader: UInt8?

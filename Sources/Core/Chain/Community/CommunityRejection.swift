@@ -42,7 +42,6 @@ public enum CommunityRejection: Error, Hashable, Sendable {
     case notApproval(ProposalID)
     case approvalRequired(ProposalID)
     case approvalInvalid(options: UInt64)
-    case optionLost(number: UInt64)
 
     var reason: Reason {
         switch self {
@@ -96,7 +95,6 @@ public enum CommunityRejection: Error, Hashable, Sendable {
         case .notApproval(let id): Reason("approval.not_approval", ["proposal": .proposal(id)])
         case .approvalRequired(let id): Reason("approval.required", ["proposal": .proposal(id)])
         case .approvalInvalid(let count): Reason("approval.ballot", ["options": .number(count)])
-        case .optionLost(let number): Reason("approval.option_lost", ["number": .number(number)])
         }
     }
 

@@ -627,28 +627,44 @@ public struct ApprovalTally: CanonicalCodable, Hashable, Sendable {
     public let capacity: UInt64
     /// With fewer winners, the vote fails: an election's threshold, otherwise 1.
     public let winnersMin: UInt8
-    /// Whether a reopened vote chose other winners, which starts a new petition to cancel.
-    public var hasChangedWinners: Bool = false
+    public var finalists: Finalists? = nil
 
-    public init(options: [ApprovalTally.Option], capacity: UInt64, winnersMin: UInt8 = 1, hasChangedWinners: Bool = false) {
+    public init(options: [ApprovalTally.Option], capacity: UInt64, winnersMin: UInt8 = 1, finalists: Finalists? = nil) {
         self.options = options
         self.capacity = capacity
         self.winnersMin = winnersMin
-        self.hasChangedWinners = hasChangedWinners
+        self.finalists = finalists
     }
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         options = try reader.readList(limit: ApprovalTally.optionsMax, minimumElementSize: 16)
         capacity = try UInt64(from: &reader)
         winnersMin = try UInt8(from: &reader)
-        hasChangedWinners = try Bool(from: &reader)
+        finalists = try reader.readOptional()
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.writeList(options)
         writer.write(capacity)
         writer.write(winnersMin)
-        writer.write(hasChangedWinners)
+        writer.writeOptional(finalists)
+    }
+}
+
+/// The only options that can still win (<doc:Governance#Finalists>).
+public struct Finalists: CanonicalCodable, Hashable, Sendable {
+    public let options: [UInt8]
+
+    public init(_ options: [UInt8]) {
+        self.options = options
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        options = try reader.readList(limit: ApprovalTally.optionsMax, minimumElementSize: 1)
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.writeList(options)
     }
 }
 

@@ -343,8 +343,8 @@ extension Revision {
 }
 
 extension Revision {
-    /// Another order of the same qualified options extends a vote by one confirmation period at most.
-    public var reservesExtensions: Bool {
+    /// A vote that is reopened, or can no longer be extended, only confirms or drops its winners.
+    public var hasFinalists: Bool {
         self >= .seven
     }
 }

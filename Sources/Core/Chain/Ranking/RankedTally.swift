@@ -10,6 +10,7 @@ public struct RankedTally: CanonicalCodable, Hashable, Sendable {
     public var leader: UInt8?
     /// Whether a reopened vote chose another option, which starts a new petition to cancel.
     public var hasChangedWinner = false
+    public var finalists: Finalists?
 
     public init(spendTracks: [Track?]) {
         self.spendTracks = spendTracks
@@ -25,14 +26,19 @@ public struct RankedTally: CanonicalCodable, Hashable, Sendable {
         for _ in 0..<count { tracks.append(try reader.readOptional()) }
         spendTracks = tracks
         matrix = try PairwiseMatrix(size: count + 1, from: &reader)
-        (leader, hasChangedWinner) = try reader.read()
+        leader = try reader.readOptional()
+        let flags = try reader.readUInt8()
+        guard flags < 4 else { throw .unknownTag(type: "RankedTally.flags", tag: UInt64(flags)) }
+        hasChangedWinner = flags & 1 != 0
+        if flags & 2 != 0 { finalists = try Finalists(from: &reader) }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(UInt8(optionCount))
         for track in spendTracks { writer.writeOptional(track) }
         matrix.encode(into: &writer)
-        writer.write(leader, hasChangedWinner)
+        writer.write(leader, UInt8(hasChangedWinner ? 1 : 0) | (finalists == nil ? 0 : 2))
+        if let finalists { writer.write(finalists) }
     }
 
     public var optionCount: Int { spendTracks.count }

@@ -28,7 +28,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         case .four: "4"
         case .five: "5"
         case .six: "6"
-        case .seven: "7-draft-2"
+        case .seven: "7-draft-3"
         }
     }
 

@@ -5,7 +5,7 @@ import StateTree
 // Each option must pass as if it were its own yes/no vote (<doc:Governance#Approval-votes>), so
 // nobody is seated or paid more cheaply than by a plain proposal.
 extension ProposalVote {
-    /// The indexes of the options that would pass as yes/no proposals.
+    /// The indexes of the options that can still win, and would pass as yes/no proposals.
     public var approvedOptions: [Int] {
         guard let options = approval?.options else { return [] }
         return options.indices.filter { index in
@@ -13,7 +13,7 @@ extension ProposalVote {
             var alone = tally
             alone.yes = min(options[index].votes, tally.yes)
             alone.no += tally.yes - alone.yes
-            return Tally.isPassing(alone, total: totalPower, row: row)
+            return canWin(index) && Tally.isPassing(alone, total: totalPower, row: row)
         }
     }
 
@@ -33,7 +33,7 @@ extension Governance {
         guard proposal.phase == .voting else {
             throw .governance(.notVoting(proposal.id, proposal.status))
         }
-        guard let vote = proposal.vote, let tally = vote.approval else {
+        guard let tally = proposal.vote?.approval else {
             throw .community(.notApproval(proposal.id))
         }
         let list = proposal.isElection ? Nominations.list(of: proposal.id, in: state) : nil
@@ -42,14 +42,6 @@ extension Governance {
         }
         guard tally.accepts(cast.approved) else {
             throw .community(.approvalInvalid(options: UInt64(tally.options.count)))
-        }
-        // Only a reopened vote has winners already. No petition can reopen it again, so stake that
-        // was hidden until its end must not be able to choose others.
-        if !proposal.winners.isEmpty {
-            let open = proposal.winners.map(Int.init) + vote.approvedOptions
-            if let lost = cast.approved.first(where: { !open.contains(Int($0)) }) {
-                throw .community(.optionLost(number: UInt64(lost) + 1))
-            }
         }
         let yes = BallotCast(
             proposal: proposal.id, contentHash: cast.contentHash,
@@ -72,17 +64,11 @@ extension Governance {
         }
     }
 
-    /// Records the result of an approval vote that closes. Signatures against earlier winners do
-    /// not count against new ones.
+    /// Records the result of an approval vote that closes.
     static func declareWinners(of proposal: inout Proposal, in state: inout State) {
         guard let vote = proposal.vote, vote.approval != nil else { return }
-        let earlier = proposal.winners
         proposal.winners = vote.winners.map { UInt8($0) }
         guard !proposal.winners.isEmpty else { return }
-        if !earlier.isEmpty, earlier != proposal.winners {
-            proposal.vote?.approval?.hasChangedWinners = true
-            proposal.petitions.cancel = 0
-        }
         state.emit(.community(.optionsWon(proposal.id, options: proposal.winners)))
     }
 }

@@ -35,6 +35,10 @@ extension Governance {
             try Suspensions.retractOwnPower(from: old, &vote, context, in: &state)
         }
 
+        if vote.finalists == nil, context.block.now > vote.hardEnd.lowered(by: vote.row.confirm) {
+            vote.fixFinalists(context.block.revision)
+        }
+
         let key = StateKey.ballot(old.id, context.sender)
         let before: Ballot? = state.read(key)
         var own: UInt64
@@ -120,47 +124,33 @@ extension Governance {
         _ vote: inout ProposalVote, of old: Proposal, at block: BlockContext, in state: inout State
     ) {
         let isLate = block.now >= vote.end.lowered(by: vote.row.confirm)
-        guard isLate || vote.endsEarly, let limit = latestEnd(of: vote, after: old, block.revision)
-        else { return }
+        guard isLate || vote.endsEarly, changesOutcome(vote, of: old) else { return }
         if vote.endsEarly, vote.isPassing, vote.end > block.now {
             vote.end = block.now
             return
         }
-        let end = min(block.now.advanced(by: vote.row.confirm), limit)
+        let end = min(block.now.advanced(by: vote.row.confirm), vote.hardEnd)
         guard isLate, end > vote.end else { return }
         vote.end = end
         state.emit(.governance(.extended(old.id, end: end)))
     }
 
-    /// How far a ballot's effect can move the end; nil if it has changed no outcome.
-    private static func latestEnd(of vote: ProposalVote, after old: Proposal, _ revision: Revision)
-        -> Timestamp?
-    {
-        guard let before = old.vote else { return nil }
+    private static func changesOutcome(_ vote: ProposalVote, of old: Proposal) -> Bool {
+        guard let before = old.vote else { return false }
         let losesSecondCall = before.meetsReducedTest && !vote.meetsReducedTest && !vote.isPassing
-        if vote.isPassing != before.isPassing || losesSecondCall
+        return vote.isPassing != before.isPassing || losesSecondCall
             || old.isSuspension && vote.hasMajority != before.hasMajority
-        {
-            return vote.hardEnd
-        }
-        let isReordered =
-            vote.ranked?.leader != before.ranked?.leader || vote.winners != before.winners
-        guard revision.reservesExtensions, vote.election == nil else {
-            return isReordered ? vote.hardEnd : nil
-        }
-        guard vote.qualifiedOptions == before.qualifiedOptions,
-            vote.approvedOptions == before.approvedOptions
-        else { return vote.hardEnd }
-        // Any stake can swap two tied options, and would otherwise use up all extensions.
-        return isReordered ? vote.hardEnd.lowered(by: 4 * vote.row.confirm) : nil
+            || vote.ranked?.leader != before.ranked?.leader || vote.winners != before.winners
     }
 }
 
 extension ProposalVote {
     var meetsThresholds: Bool {
-        guard approval == nil else { return !winners.isEmpty }
-        return Tally.isPassing(tally, total: totalPower, row: row) || passesReduced
+        if let ranked { return ranked.leader != nil }
+        return approval == nil ? passesAsYesNo : !winners.isEmpty
     }
+
+    var passesAsYesNo: Bool { Tally.isPassing(tally, total: totalPower, row: row) || passesReduced }
 
     mutating func add(_ ballot: Ballot) {
         approval?.add(ballot.power, to: ballot.approved)

@@ -18,7 +18,7 @@ extension Governance {
             kind != .reopen || old.isReopenable
         else { throw .petition(.petitionClosed(id)) }
         try Suspensions.checkMayTakePart(context.sender, in: old, state)
-        let isRestarted = vote.ranked?.hasChangedWinner ?? vote.approval?.hasChangedWinners ?? false
+        let isRestarted = vote.ranked?.hasChangedWinner == true
         let key: StateKey =
             kind == .cancel && isRestarted
             ? .community(.secondCancellation(id, context.sender))

@@ -174,7 +174,8 @@ extension Governance {
         var reason: Reason? = hasQuorum ? nil : .quorumMissed
         // Only a vote with options or candidates can fail although its Yes passes.
         if Tally.isPassing(vote.tally, total: vote.totalPower, row: vote.row) {
-            reason = proposal.isElection ? .noMandate : vote.approval.map { _ in .noneApproved }
+            let hasOptions = vote.approval != nil || vote.ranked != nil
+            reason = proposal.isElection ? .noMandate : hasOptions ? .noneApproved : nil
         }
         move(&proposal, to: .ended(outcome), reason, at: block, in: &state)
     }
@@ -186,6 +187,7 @@ extension Governance {
     ) {
         var vote = first
         (vote.isSecondCall, vote.isPassing) = (true, true)
+        vote.ranked?.finalists = nil
         vote.updateLeader()
         vote.end = block.now.advanced(by: vote.row.period)
         vote.hardEnd = vote.row.hardEnd(after: vote.end)
@@ -214,6 +216,7 @@ extension Governance {
             vote.end = context.block.now.advanced(by: period)
             // A second vote that ended at once would not be one.
             vote.endsEarly = false
+            vote.fixFinalists(context.block.revision)
             vote.hardEnd = vote.row.hardEnd(after: vote.end)
             proposal.vote = vote
             proposal.petitions.reopenedFrom = eta

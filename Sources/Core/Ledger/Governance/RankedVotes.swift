@@ -5,12 +5,12 @@ import StateTree
 // pass (<doc:Community#Ranked-proposals>). The vote's tally follows the leader, so second calls,
 // deposits and petitions need no rules of their own.
 extension ProposalVote {
-    /// The indexes of the options that would pass as yes/no proposals.
+    /// The indexes of the options that can still win, and would pass as yes/no proposals.
     public var qualifiedOptions: [Int] {
-        (0..<(ranked?.optionCount ?? 0)).filter { option in
+        (0..<(ranked?.optionCount ?? 0)).filter(canWin).filter { option in
             var alone = self
             alone.follow(option)
-            return alone.meetsThresholds
+            return alone.passesAsYesNo
         }
     }
 
@@ -20,7 +20,8 @@ extension ProposalVote {
     mutating func updateLeader() {
         guard let count = ranked else { return }
         let winners = count.matrix.schulzeWinners(among: qualifiedOptions)
-        let contenders = winners.isEmpty ? Array(0..<count.optionCount) : winners
+        let others = finalists?.first.map { [Int($0)] } ?? Array(0..<count.optionCount)
+        let contenders = winners.isEmpty ? others : winners
         let best = contenders.reduce(contenders[0]) {
             count.support(for: $1) > count.support(for: $0) ? $1 : $0
         }

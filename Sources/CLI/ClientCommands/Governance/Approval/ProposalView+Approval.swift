@@ -20,7 +20,8 @@ extension ProposalView {
                 count.winners.contains(option)
                 ? (proposal.status == .voting ? "leads" : "won")
                 : count.qualified.contains(option) && tally.passing
-                    ? (proposal.isRound ? "over budget" : "runner-up") : ""
+                    ? (proposal.isRound ? "over budget" : "runner-up")
+                    : tally.finalists?.contains(option) == false ? "lost" : ""
             let bar = Self.bar(votes, of: max(answers, count.needed), line: count.needed)
             return .cells(
                 "approval",
@@ -34,7 +35,19 @@ extension ProposalView {
             : "more than \(share(count.needed, of: answers)) of the \(rounded(answers)) "
                 + "that did not abstain"
         return rows + [.field("line", "each \(proposal.optionNoun) needs " + line)]
-            + resultLines(count, of: proposal)
+            + resultLines(count, of: proposal) + finalistLines(proposal)
+    }
+
+    /// What a ranked or approval vote can still decide, if that is not everything.
+    func finalistLines(_ proposal: ProposalJSON) -> [Line] {
+        guard let finalists = proposal.tally.finalists, proposal.status == .voting else {
+            return []
+        }
+        let list = finalists.map { "#\(Int($0) + 1)" }.joined(separator: ", ")
+        let text =
+            list.isEmpty
+            ? "none; it is too late for a new winner" : "\(list); no other can win any longer"
+        return [.field("finalists", text)]
     }
 
     /// The review of an approval ballot.
@@ -45,7 +58,9 @@ extension ProposalView {
         if options.count < proposal.tally.approval?.votes.count ?? 0 {
             lines.append(.field("against", "all other \(proposal.optionNoun)s"))
         }
+        lines += finalistLines(proposal)
         if let seats = proposal.election?.seats, options.count < seats,
+            proposal.tally.finalists == nil,
             options.count < proposal.candidates.count
         {
             lines.append(

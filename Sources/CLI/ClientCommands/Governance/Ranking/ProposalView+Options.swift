@@ -75,7 +75,7 @@ extension ProposalView {
         return first + [
             .field("pairwise", "the share of all voting power that prefers the row to the column"),
             .cells("", [""] + keys + ["qualifies", "option"]),
-        ] + rows + [.field(isDecided ? "winner" : "leader", result)]
+        ] + rows + [.field(isDecided ? "winner" : "leader", result)] + finalistLines(proposal)
     }
 }
 

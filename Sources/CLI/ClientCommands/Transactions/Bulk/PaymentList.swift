@@ -37,6 +37,13 @@ struct PaymentList {
         if let title = list.bareAmountTitle, AssetBook.isSymbol(title),
             try await builder.assets(in: ["1" + title]).has(symbol: title)
         {
+            // Anyone can create a token with the name of somebody's column.
+            guard only != nil || title == native else {
+                throw CommandError(
+                    "list.invalid", "the title of the amounts is also the symbol of a token",
+                    hint: "name the asset in the title: `Amount (\(title.uppercased()))` or "
+                        + "`Amount (\(native.uppercased()))`", exit: .usage)
+            }
             list.assume(unit: title)
         }
         let symbols = Set(list.rows.compactMap { try? list.symbol(of: $0, native: native) })
