@@ -222,7 +222,6 @@ extension ServedChain {
         }
     }
 
-    /// Remedy for ALT-30.
     @Test func `former validators cannot lead to the checkpoint through a set of their own`() throws
     {
         let chain = try Self.chain(height: 40)

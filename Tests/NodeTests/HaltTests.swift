@@ -64,13 +64,13 @@ import Testing
 
     /// Runs the node until `isEnough`; what it said, its last status, and what ended it.
     private func run(
-        _ network: TestNetwork, lostSignerRecord: Bool = false,
+        _ network: TestNetwork,
         until isEnough: @Sendable (Status) -> Bool
     ) async throws -> (lines: LogLines, status: Status, failure: (any Error)?) {
         let lines = LogLines()
         let result = try await withThrowingTaskGroup(of: (any Error)?.self) { group in
             let (node, port) = try network.node(
-                0, logger: lines.logger, lostSignerRecord: lostSignerRecord)
+                0, logger: lines.logger)
             group.addTask {
                 do {
                     try await node.run()
@@ -205,7 +205,13 @@ import Testing
         let home = network.members[0].home
         try FileManager.default.removeItem(atPath: home.signedVotes)
         #expect(throws: NodeError.self) { try network.node(0) }
-        let (_, status, failure) = try await run(network, lostSignerRecord: true) {
+        let member = network.members[0]
+        let evidence = try home.ownEvidence(
+            for: TestNetwork.keys(member.seed).publicKeys, member.configuration,
+            genesis: network.genesis)
+        _ = try VoteSigner(
+            keys: nil, record: home.signedVotes, on: SystemFiles(), missing: evidence.missing)
+        let (_, status, failure) = try await run(network) {
             $0.height > 20
         }
         #expect(status.halt == nil)

@@ -141,8 +141,7 @@ struct TestNetwork {
     ///   - networkSeed: of another network key than the validator's record names.
     ///   - logger: instead of the quiet one.
     func node(
-        _ index: Int, networkSeed: UInt8? = nil, logger: Logger? = nil,
-        lostSignerRecord: Bool = false
+        _ index: Int, networkSeed: UInt8? = nil, logger: Logger? = nil
     ) throws -> (node: Node, port: PortBox) {
         let member = members[index]
         let port = PortBox()
@@ -151,7 +150,7 @@ struct TestNetwork {
             do throws(NodeError) {
                 let node = try Node(
                     configuration: member.configuration, home: member.home, genesis: genesis,
-                    signing: .local(TestNetwork.keys(member.seed), isRecordLost: lostSignerRecord),
+                    signing: .local(TestNetwork.keys(member.seed)),
                     networkKey: TestNetwork.networkKey(networkSeed ?? member.seed),
                     logger: logger ?? self.logger,
                     onListening: { await port.set($0) })

@@ -1,7 +1,9 @@
 import Chain
+import Codec
 import Cryptography
 import Foundation
 import KeyTool
+import Synchronization
 import Terminal
 import Testing
 
@@ -37,7 +39,27 @@ import Testing
 
         func export() throws -> PublicKey {
             try old.exportValidator(
-                genesisHash: genesis, to: file, password: password, cost: .least)
+                genesisHash: genesis, to: file, password: password, cost: .least
+            ).transfer.publicKey
+        }
+
+        func text(_ name: String, in home: NodeHome) -> String? {
+            try? String(contentsOfFile: "\(home.path)/\(name)", encoding: .utf8)
+        }
+
+        func put(_ text: String, as name: String, in home: NodeHome) throws {
+            let url = URL(fileURLWithPath: "\(home.path)/\(name)")
+            try DurableFile.createDirectory(url.deletingLastPathComponent().path)
+            try Data(text.utf8).write(to: url)
+        }
+
+        /// Gives both homes data, and the new one an unused key.
+        func fill() throws {
+            for name in ["db/1.sst", "db/tree/0", "log/a/1", "snapshots/1"] {
+                try put("old", as: "data/" + name, in: old)
+            }
+            try put("new", as: "data/db/2.sst", in: new)
+            try new.writeKey(.consensus, seed: [UInt8](repeating: 9, count: 32))
         }
 
         func transfer(_ password: [UInt8] = password) throws -> ValidatorTransfer {
@@ -61,12 +83,10 @@ import Testing
         isCovered: Bool = true, genesis: Digest = genesis
     ) -> String {
         code {
-            try home.importValidator(
-                transfer, genesisHash: genesis, hasSigned: { hasSigned },
-                isCovered: { record in
-                    #expect(record == transfer.record)
-                    return isCovered
-                })
+            let checks = NodeHome.ImportChecks(
+                hasOtherVotes: { hasSigned }, isCovered: { isCovered },
+                needsData: { transfer.hasData })
+            try home.importValidator(transfer, genesisHash: genesis, checks)
         }
     }
 
@@ -106,7 +126,7 @@ import Testing
         #expect(code { try homes.old.checkPresent() } == "ok")
         let key = try homes.export()
         #expect(code { try homes.old.checkPresent() } == "validator.exported")
-        #expect(code { _ = try homes.export() } == "validator.exported")
+        #expect(homes.old.wasExported && homes.old.exports(to: homes.file))
         #expect(bring(try homes.transfer(), to: homes.new) == "ok")
         #expect(try homes.new.readKey(.consensus).publicKey == key)
         // A seat is heard through the network key that its record names.
@@ -114,8 +134,89 @@ import Testing
             try homes.new.readKey(.network).publicKey == homes.old.readKey(.network).publicKey)
         #expect(FileManager.default.contents(atPath: homes.new.signedVotes) == Data([1, 2, 3]))
         #expect(code { try homes.new.checkPresent() } == "ok")
-        // Again, it would forget what was signed since.
-        #expect(bring(try homes.transfer(), to: homes.new) == "validator.key_present")
+        // It can be repeated until the key has signed here.
+        #expect(bring(try homes.transfer(), to: homes.new) == "ok")
+        #expect(
+            bring(try homes.transfer(), to: homes.new, isCovered: false) == "validator.key_present")
+    }
+
+    @Test func `an export of format 3 imports`() throws {
+        let homes = try Homes()
+        let seeds = [UInt8](repeating: 7, count: 32) + [UInt8](repeating: 8, count: 32)
+        let front: [UInt8] = [3] + Self.genesis.bytes + seeds + Digest(.signedVote, [1, 2]).bytes
+        let sealed = try SealedKey(sealing: front + [0], password: Self.password, cost: .least)
+        try DurableFile.create(homes.file, with: sealed.bytes + [1, 2])
+        #expect(bring(try homes.transfer(), to: homes.new) == "ok")
+        #expect(FileManager.default.contents(atPath: homes.new.signedVotes) == Data([1, 2]))
+    }
+
+    @Test func `a move that fails at any file operation completes when it is repeated`() throws {
+        for step in 0... {
+            let (homes, calls) = (try Homes(), Counter())
+            try homes.fill()
+            func move() throws {
+                _ = try homes.export()
+                let result = bring(try homes.transfer(), to: homes.new)
+                guard result == "ok" else { throw CommandError(result, "") }
+            }
+            // Like a crash, the failure also stops every later operation.
+            let first = FileStep.fault.withValue({ _, _ in calls.next() >= step ? EIO : nil }) {
+                code(move)
+            }
+            let hasKey =
+                (try? homes.new.readSeed(.consensus)) == (try homes.old.readSeed(.consensus))
+            #expect(
+                !hasKey
+                    || homes.old.wasExported && homes.text("data/db/1.sst", in: homes.new) != nil)
+            #expect(!homes.old.exists(homes.file) || homes.old.exists(homes.old.tombstone))
+            try move()
+            let files = ["db/1.sst", "log/a/1", "db/2.sst", "db/tree/0", "snapshots/1"]
+            #expect(
+                files.map { homes.text("data/" + $0, in: homes.new) } == [
+                    "old", "old", nil, nil, nil,
+                ])
+            let kept = FileManager.default.subpaths(atPath: homes.new.data) ?? []
+            #expect(kept.contains { $0.hasPrefix("replaced") && $0.hasSuffix("db/2.sst") })
+            #expect(try homes.new.readSeed(.consensus) == homes.old.readSeed(.consensus))
+            if first == "ok" { return #expect(step > 30) }
+        }
+    }
+
+    private final class Counter: Sendable {
+        private let count = Atomic(0)
+
+        func next() -> Int { count.add(1, ordering: .relaxed).oldValue }
+    }
+
+    @Test func `changed data is refused before the home changes`() throws {
+        let homes = try Homes()
+        try homes.fill()
+        _ = try homes.export()
+        let bytes = try #require(FileManager.default.contents(atPath: homes.file))
+        try DurableFile.replace(homes.file, with: Array(bytes.dropLast()) + [0])
+        #expect(bring(try homes.transfer(), to: homes.new) == "validator.transfer")
+        #expect(homes.text("data/db/2.sst", in: homes.new) == "new")
+    }
+
+    @Test(arguments: ["data/db/../../signer/x", "signer/consensus.json", "data/dbx", "/data/db/x"])
+    func `an export cannot write outside the data`(name: String) {
+        let bytes = [UInt8(name.utf8.count)] + Array(name.utf8) + [UInt8](repeating: 0, count: 40)
+        #expect(throws: DecodeError.invalidValue(type: "DataFile")) {
+            try DataFile(decoding: bytes)
+        }
+    }
+
+    @Test func `a read-only home exports, and a home with a duplicate key does not`() throws {
+        let homes = try Homes()
+        let home = homes.old.path
+        try FileStep.fault.withValue({
+            $0 == .open && $1.hasPrefix(home + "/signer/") ? EROFS : nil
+        }) {
+            _ = try homes.export()
+        }
+        #expect(bring(try homes.transfer(), to: homes.new) == "ok")
+        try homes.put("", as: HomeEntry.duplicate.name, in: homes.old)
+        #expect(code { _ = try homes.export() } == "node.keyInUse")
     }
 
     /// A node keeps the folder of the signer and that of the data, whatever lies in them.

@@ -63,6 +63,7 @@ extension GenesisCommand {
             if let supply = genesis.supply {
                 lines +=
                     [.field("supply", genesis.print(supply))] + advice.supplyParts.map(Line.more)
+                lines.append(.field("inflation", genesis.inflationText(of: supply)))
             }
             return lines + genesis.committeeSummaries.flatMap(\.lines)
         }

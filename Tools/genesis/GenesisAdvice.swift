@@ -6,7 +6,7 @@ import Texts
 /// it costs to stop the chain.
 struct GenesisAdvice {
     /// In basis points.
-    private static let usualCommissionMax: UInt16 = 2_000
+    static let usualCommissionMax: UInt16 = 2_000
 
     private let genesis: Genesis
     private let bonds: [UInt64]
@@ -103,7 +103,7 @@ struct GenesisAdvice {
         }
     }
 
-    var commissionWarnings: [String] {
+    private var commissionWarnings: [String] {
         genesis.validators.filter { $0.commission > Self.usualCommissionMax }.map {
             "\(printable($0.moniker)) keeps \($0.commissionText) of its "
                 + "delegators' rewards as commission; ask its operator for a new entry with a "

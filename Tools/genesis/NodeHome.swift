@@ -159,7 +159,8 @@ public struct NodeHome: Sendable {
         do {
             try write()
         } catch {
-            throw CommandError("file.write", "cannot write \(file): \(error)")
+            let cause = (error as? CocoaError)?.localizedDescription ?? "\(error)"
+            throw CommandError("file.write", "cannot write \(file): \(cause)")
         }
     }
 

@@ -18,6 +18,14 @@ package struct MailTransport: Sendable {
         package let cause: String
         /// The recipient that the server refused. Nobody has received the message then.
         package var recipient: String?
+
+        /// Older servers reply 552 instead of 452 (RFC 5321, section 4.5.3.1.10).
+        package var mayBeRecipientLimit: Bool { cause.hasPrefix("452") || cause.hasPrefix("552") }
+
+        /// Whether the address or its mailbox is permanently refused (RFC 3463, 3.2 and 3.3).
+        package var isMailboxRefused: Bool {
+            recipient != nil && ["5.1.", "5.2."].contains(where: cause.dropFirst(4).hasPrefix)
+        }
     }
 
     private static let connectSeconds = 60
@@ -128,9 +136,11 @@ private final class Replies {
         if let refusal {
             let permanent: MailTransport.Failure.Kind = hasReadMessage ? .content : setup
             let isRecipient = !hasReadMessage && recipients.indices.contains(acceptedRecipients)
+            // The sender's daily quota comes with a permanent code, but it returns.
+            let isQuota = refusal.dropFirst(4).hasPrefix("5.4.5")
             return .init(
-                kind: refusal.hasPrefix("4") ? .temporary : permanent, cause: refusal,
-                recipient: isRecipient ? recipients[acceptedRecipients] : nil)
+                kind: refusal.hasPrefix("4") || isQuota ? .temporary : permanent, cause: refusal,
+                recipient: isRecipient && !isQuota ? recipients[acceptedRecipients] : nil)
         }
         let setupErrors = [
             CURLE_UNSUPPORTED_PROTOCOL, CURLE_URL_MALFORMAT, CURLE_USE_SSL_FAILED,

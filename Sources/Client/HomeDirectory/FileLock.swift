@@ -39,8 +39,8 @@ public struct FileLock: ~Copyable, Sendable {
             do {
                 let file = try entry == .databaseLock ? lockDatabase(path) : lockDirectory(path)
                 all.files.withLock { $0.append(file) }
-            } catch  where error.isMissing {
-                // A node that never started has no data.
+            } catch  where error.isMissing || error.code == EROFS {
+                // A node that never started has no data, and none runs on a read-only disk.
             }
         }
         return all

@@ -6,8 +6,8 @@ public enum HomeEntry: CaseIterable, Sendable {
     case keys, contacts, lightClients, lastTransaction, lanes, payments, unconfirmed, notify
     case signer, consensusKey, nextConsensusKey, signerClientKey, signedVotes, exported, checkpoint
     case data, database, databaseLock, voteLog, snapshots, documents, starts, divergence, unverified
-    case restarts
-    case signerSettings, sealedKeys, signerVotes, signerSession, signerStatus
+    case restarts, duplicate
+    case signerSettings, sealedKeys, signerVotes, signerSession, signerStatus, signerDuplicate
 
     private enum Backup {
         case file
@@ -47,6 +47,7 @@ public enum HomeEntry: CaseIterable, Sendable {
         // A restored signing record would be out of date, and allow double-signing.
         case .signedVotes: ("signer/signed-votes", .secret, .never)
         case .exported: ("signer/exported", .owner, .never)
+        case .duplicate: ("signer/duplicate", .owner, .never)
         case .checkpoint: ("signer/checkpoint", .owner, .never)
 
         case .data: ("data", .owner, .never)
@@ -65,6 +66,7 @@ public enum HomeEntry: CaseIterable, Sendable {
         case .sealedKeys: ("keys.sealed", .secret, .never)
         case .signerVotes: ("signed-votes", .secret, .never)
         case .signerSession: ("session", .owner, .never)
+        case .signerDuplicate: ("duplicate", .owner, .never)
         case .signerStatus: ("status.json", .shared, .never)
         }
     }

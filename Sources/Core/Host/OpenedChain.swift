@@ -174,6 +174,11 @@ extension BlockStore {
 }
 
 extension Instance {
+    /// The view of the last finalized block in this epoch, whose base has a view of the one before.
+    public func lastView(at head: BlockSummary) -> View {
+        head.height > base.height ? head.view : .zero
+    }
+
     /// Whether a key is that of the only validator.
     public func isAlone(_ key: PublicKey) -> Bool { validators.validators.map(\.key) == [key] }
 }

@@ -15,6 +15,8 @@ public struct ReplicaFacts: Hashable, Sendable {
     public let isWatchConclusive: Bool
     /// When the chain begins, if that is ahead: nobody makes a block before.
     public let beginsAt: Timestamp?
+    /// The milliseconds of a forward step of the wall clock that the replica does not follow.
+    public let clockStep: UInt64
     /// The highest height that is proven final.
     public let targetHeight: Height
     public let mempoolCount: Int
@@ -58,7 +60,7 @@ extension Replica {
             isSyncing: range.isActive,
             isWatching: tenure.engine.isWatching && restraint.beginsAt == nil,
             isWatchConclusive: restraint.watch?.isConclusive ?? false,
-            beginsAt: restraint.beginsAt,
+            beginsAt: restraint.beginsAt, clockStep: clock.withheld,
             targetHeight: range.target?.header.height ?? finalized.height,
             mempoolCount: mempool.count, mempoolByteCount: mempool.byteCount,
             offerToExceed: mempool.offerToExceed, compact: compact.counts)

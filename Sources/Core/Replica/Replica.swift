@@ -27,11 +27,15 @@ public struct Replica: Sendable {
         /// How many bytes of transactions travel inside a proposal; where there are more, they are
         /// named, for its receivers have them (`CompactBody`).
         public let wholeBodyBytesMax: Int
+        /// False on development chains, whose users advance the time on purpose.
+        public let distrustsClockSteps: Bool
 
         public init(
             mempool: Mempool.Limits = Mempool.Limits(), watchMilliseconds: UInt64? = nil,
-            isCautious: Bool = false, wholeBodyBytesMax: Int = 8 * 1024
+            isCautious: Bool = false, wholeBodyBytesMax: Int = 8 * 1024,
+            distrustsClockSteps: Bool = false
         ) {
+            self.distrustsClockSteps = distrustsClockSteps
             self.mempool = mempool
             self.watchMilliseconds = watchMilliseconds
             self.isCautious = isCautious
@@ -60,6 +64,7 @@ public struct Replica: Sendable {
     var compact = CompactProposals()
     var outbox = Outbox()
     var restraint = Restraint()
+    private(set) var clock = SteadyClock()
     /// Whether something happened that can begin or end work for a block; most inputs cannot.
     var isWorkStale = false
     /// Inputs for the engine that its own effects have caused.
@@ -87,6 +92,9 @@ public struct Replica: Sendable {
     public mutating func handle(
         _ input: ReplicaInput, at now: Moment, into effects: inout [ReplicaEffect]
     ) {
+        let now =
+            configuration.distrustsClockSteps
+            ? clock.read(now, finalized: finalized.timestamp) : now
         switch input {
         case .start(let blocks):
             start(blocks, at: now, into: &effects)

@@ -51,7 +51,7 @@ public final class Node: Service {
     private let peersFile: PeersFile
     private let divergence: DivergenceFile
     private let dataLock: FileLock
-    private let signerLock: FileLock?
+    private let signerLock: FileLock
 
     /// Opens everything; nothing runs yet.
     ///
@@ -65,13 +65,14 @@ public final class Node: Service {
     ) throws(NodeError) {
         Limits.check()
         let files = OpenFiles.raiseLimit()
+        guard files.limit >= OpenFiles.limitMin else { throw .fewOpenFiles(limit: files.limit) }
         surroundings = try Surroundings(configuration, genesis, logger)
         let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
         let report = ProgressReport { logger.notice("\($0)") }
-        signerLock = try OpenedSigning.lock(mode, in: home)
+        signerLock = try OpenedSigning.lock(home)
         let data = try DataFolder.open(home, configuration, genesis: genesis, software, report)
         var signer: VoteSigner<SystemFiles>?
-        let signing = try OpenedSigning(mode, in: home, data.chain, at: clock.now(), local: &signer)
+        let signing = try OpenedSigning(mode, in: home, data.chain, local: &signer)
         let (current, keys, history) = (data.view, signing.keys, signing.history)
         let trust = HistoryTrust(home, genesis, configuration.disk, signing, at: current, clock)
         let identity = ValidatorIdentity(home, networkKey: ownKey.publicKey)
@@ -103,7 +104,7 @@ public final class Node: Service {
         let replica = Node.replica(
             current, epochs, recovery,
             watch: signing.watch(configuration.watch(of: genesis.kind), at: current, logger),
-            isCautious: Node.isLooping(starts, at: current, epochs, logger))
+            isCautious: Node.isLooping(starts, at: current, epochs, logger), kind: genesis.kind)
         let machinery = ReplicaLoop.Machinery(
             network: network, votes: voteJobs, blocks: blockJobs, executor: executorJobs,
             questions: questions, verifier: verifier, tickets: tickets, clock: clock,
@@ -174,13 +175,13 @@ public final class Node: Service {
 
     private static func replica(
         _ view: StateView.Published, _ epochs: EpochSource<NodeTables>,
-        _ recovery: Consensus.Recovery, watch: UInt64, isCautious: Bool
+        _ recovery: Consensus.Recovery, watch: UInt64, isCautious: Bool, kind: ChainKind
     ) -> Replica {
         let instance = view.instance
         return Replica(
             configuration: Replica.Configuration(
-                watchMilliseconds: watch,
-                isCautious: isCautious),
+                watchMilliseconds: watch, isCautious: isCautious,
+                distrustsClockSteps: kind != .development),
             epoch: epochs.resume(instance, over: view.snapshot, recovery),
             committed: view.head.height == instance.base.height ? instance.base : view.head)
     }

@@ -45,7 +45,7 @@ struct AccessParts: Sendable {
         let values = metrics.current
         let stood = ChainTime.stood(over: current.snapshot)
         let stoodByNow = ChainTime.stood(
-            at: clock.now(), after: ChainPoint(height: head.height, time: head.timestamp),
+            at: now, after: ChainPoint(height: head.height, time: head.timestamp),
             over: current.snapshot)
         let isOutdated = epochs.unknownVersion(over: current.snapshot) != nil
         let claimed = AccessParts.claimedHeight(network.peers.map(\.headHeight))
@@ -53,7 +53,7 @@ struct AccessParts: Sendable {
         let isBehind =
             isOutdated || values.isSyncing || values.networkHeight > head.height
             || claimed > head.height.advanced(by: Limits.rangeBlocksMax)
-        let age = finalityAge(of: head)
+        let age = finalityAge
         let notice = halt?.notice(at: current)
         var status = NodeStatus(
             version: Node.version, nodeID: network.localID.description, isStarted: values.isStarted,
@@ -82,7 +82,8 @@ struct AccessParts: Sendable {
         status.finalityTime = values.finalityTime
         // The epoch that a genesis ends has no last block, and so no proof.
         let isFirst = current.instance.epoch == genesis.firstEpoch
-        status.checkpoint = isFirst ? nil : current.instance.checkpoint
+        // Others would trust a checkpoint, so a history that may be forged offers none.
+        status.checkpoint = isFirst || !values.isHistoryVerified ? nil : current.instance.checkpoint
         status.awaitedCheckpoint = anchor.awaited(in: current.instance)
         status.peerPort = network.boundPort.map { UInt16(truncatingIfNeeded: $0) }
         status.haltedAt = reachedHaltHeight
@@ -91,9 +92,16 @@ struct AccessParts: Sendable {
         return status
     }
 
-    /// Milliseconds since the time of the last final block.
-    func finalityAge(of head: BlockSummary) -> UInt64 {
-        clock.now().lowered(by: head.timestamp.value).value
+    /// The time by which the node proposes and votes.
+    var now: Timestamp { clock.now().lowered(by: metrics.current.clockStep) }
+
+    /// Milliseconds since the last finalized block. The wall clock alone would give 0 for as long
+    /// as that block's time is in the future.
+    var finalityAge: UInt64 {
+        let current = view.current
+        let age = now.lowered(by: current.head.timestamp.value).value
+        guard current.head.height > .genesis else { return age }
+        return max(age, MonotonicClock.now().milliseconds - current.since.milliseconds)
     }
 
     private var isDiskLow: Bool {
@@ -162,7 +170,7 @@ extension NodeAccess {
             simulate: { transaction in
                 if let refusal = parts.refusal { return .refused(refusal) }
                 return SimulationAnswer(
-                    transaction, after: parts.status(), at: parts.clock.now(),
+                    transaction, after: parts.status(), at: parts.now,
                     over: parts.view.current.snapshot.forOthers(),
                     onViolation: parts.violations.record)
             })

@@ -15,6 +15,7 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
     /// The record is there, but its bytes are not what was written.
     case signerRecordDamaged(StorageError)
     case signerClientInUse
+    case fewOpenFiles(limit: Int)
     case inconsistentData(path: String, detail: String)
     /// The halt height stopped the replay after a rollback, below the last stored block.
     case replayHalted(state: Height, last: Height)
@@ -38,6 +39,8 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
         case .signerRecordDamaged(let error):
             "signing record: \(error)"
         case .signerClientInUse: "another node uses this node's client ID at the signer"
+        case .fewOpenFiles(let limit):
+            "the process may open \(limit) files, but a node needs at least \(OpenFiles.limitMin)"
         case .inconsistentData(let path, let detail): "\(path): \(detail)"
         case .replayHalted(let state, let last):
             "\(OperationsSettings.haltKey) stopped the replay after block \(state), but the node "

@@ -19,6 +19,9 @@ struct OpenFiles: Hashable, Sendable {
     /// limit.
     private static let wanted: rlim_t = 65_536
 
+    /// With fewer, even a small database and a few peers can end the process.
+    static let limitMin = 128
+
     /// What the system allows the process.
     let limit: Int
 

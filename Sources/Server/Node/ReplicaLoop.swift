@@ -355,7 +355,7 @@ actor ReplicaLoop {
             values.presentSeats = presentSeats
             if let voters { values.voters = voters }
             values.isWatching = facts.isWatching
-            values.beginsAt = facts.beginsAt
+            (values.beginsAt, values.clockStep) = (facts.beginsAt, facts.clockStep)
             values.isStarted = true
             values.networkHeight = max(values.networkHeight, facts.targetHeight)
             values.mempoolCount = facts.mempoolCount

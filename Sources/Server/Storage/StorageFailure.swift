@@ -11,6 +11,9 @@ public struct StorageFailure: Sendable, CustomStringConvertible {
 
     public var description: String {
         let text = "storage failure: \(operation) \(path): \(cause)"
+        if cause.contains("Too many open files") {
+            return text + "\nhint: raise `LimitNOFILE` or `ulimit -Hn`; the data is intact"
+        }
         // A table that is damaged is found when it is read; if that was beside the writes, in the
         // background, at the next write.
         guard operation == "read" || cause.contains("Corruption:") else { return text }

@@ -1,6 +1,6 @@
 /// Transactions, execution and clocks.
 enum LoadScenarios {
-    static let all = [fullBlocks, heavyBlock, wrongClocks, twice, bursts]
+    static let all = [fullBlocks, heavyBlock, wrongClocks, sharedClock, twice, bursts]
 
     private static let fullBlocks = Scenario(
         "S31", "Full blocks for an hour: no view is lost to the load, and nothing grows."
@@ -57,6 +57,27 @@ enum LoadScenarios {
             "the longest view took \(slowest / 1_000_000) ms")
         // Two a second again.
         judge.requireHeights(50, from: 30_000, to: outcome.plan.milliseconds)
+        judge.requireHeal()
+    }
+
+    private static let sharedClock = Scenario(
+        "S34b", "The clocks of all nodes jump ahead and are corrected: blocks never stop."
+    ) { random, setting in
+        var plan = setting.plan(validators: random.within(1...7), milliseconds: 90_000)
+        let start: UInt64 = random.within(10_000...20_000)
+        let step: Int64 = random.pick([60_000, 3_600_000])
+        let lasting: UInt64 = random.within(5_000...20_000)
+        plan.faults = (0..<plan.validators).flatMap { node -> [Fault] in
+            let at = start + random.within(0...2_000)
+            return [
+                .clockStep(node: node, at: at, milliseconds: step),
+                .clockStep(node: node, at: at + lasting, milliseconds: -step),
+            ]
+        }
+        return plan
+    } judge: { outcome, judge in
+        judge.requireNoTimeouts(but: [], to: outcome.plan.milliseconds)
+        judge.requireHeights(60, from: 10_000, to: outcome.plan.milliseconds)
         judge.requireHeal()
     }
 

@@ -88,7 +88,11 @@ extension World {
             configuration: Replica.Configuration(
                 watchMilliseconds: node.isByzantine ? nil : 0,
                 // An adversary sees and changes whole bodies.
-                wholeBodyBytesMax: node.isByzantine ? .max : plan.wholeBodyBytesMax),
+                wholeBodyBytesMax: node.isByzantine ? .max : plan.wholeBodyBytesMax,
+                // A simulated devnet warps its time instead.
+                distrustsClockSteps: plan.faults.contains {
+                    if case .clockStep = $0 { true } else { false }
+                }),
             epoch: start,
             committed: node.head.height == start.instance.base.height
                 ? start.instance.base : node.head)

@@ -230,7 +230,6 @@ def sole_validator_cannot_fork(cluster):
     equal(operator.recover(), [])
 
 
-# Remedy for ALT-30.
 @trial
 def start_without_checkpoint(cluster):
     founder = essential_validator(cluster, age_days=30, settings={"disk.keep": "archive"}).node

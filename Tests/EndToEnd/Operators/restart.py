@@ -481,7 +481,6 @@ def signer_resumes_on_restart(cluster):
     cluster.assert_safe()
 
 
-# Remedy for ALT-39.
 @trial
 def signer_keeps_mark_of_new_chain(cluster):
     """A record that was resumed on the new chain disproves the operator's confirmation."""

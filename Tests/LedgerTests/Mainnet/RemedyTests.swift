@@ -123,7 +123,7 @@ import Testing
     }
 
     /// Alice moved stake three epochs ago, and has just changed both of her positions.
-    /// Remedy for ALT-36, ALT-40.
+    /// Remedy for ALT-40.
     @Test(arguments: [false, true])
     func `keeping moved stake spares an honest redelegation`(isKept: Bool) throws {
         let net = try Mainnet(age: 0)

@@ -86,7 +86,6 @@ import Testing
 
     /// Alice has half of the stake behind the first validator, and moves it just before the halt.
     /// After one epoch's end, the destination has that power in the restart's own seats.
-    /// Remedy for ALT-36.
     @Test(arguments: [0, 1], [false, true])
     func `a restart removes the power that has just moved`(epochEnds: UInt64, isFormatThree: Bool)
         throws

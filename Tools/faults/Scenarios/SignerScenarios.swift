@@ -7,7 +7,7 @@ enum SignerScenarios {
         Scenario(
             "lost-signer-record", "the signing record is gone: no vote (S41)", body: lostRecord),
         Scenario(
-            "lost-everything", "--i-lost-state: no vote before the next epoch (S14)",
+            "lost-everything", "Resumed without a node: no vote before the next epoch (S14)",
             body: lostEverything),
         Scenario(
             "restored-backup", "one of three comes from a backup, and the chain stood still for it",
@@ -51,12 +51,13 @@ enum SignerScenarios {
         for path in [node.signedVotes, node.data] {
             try FileManager.default.removeItem(atPath: path)
         }
-        try await requireRefusal(of: node, code: 6, naming: ["--i-lost-state"])
-        node.extraArguments = ["--i-lost-state"]
+        try await requireRefusal(of: node, code: 6, naming: ["althing validator resume"])
+        try await Command.output(
+            network.program, ["validator", "resume", "--node-home", node.home, "--yes"])
         try node.start()
         try await network.rise(by: 2)
         let first = try await network.height() + 1
-        // The flag is not needed twice: the record says what happened.
+        // The record keeps the silence across a restart.
         try await node.stop(by: SIGKILL)
         try node.start()
         // It was away for most of the epoch that was under way, and is jailed at its end.

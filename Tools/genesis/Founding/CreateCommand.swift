@@ -65,7 +65,7 @@ extension GenesisCommand {
                         + "the parameters, and is now \(genesis.print(plan.selfBond)); send the "
                         + "operators the new \(Self.instructions), and ask for new entries")
             }
-            let usable = files.entries.filter { hasEnoughBond($0, for: genesis) }
+            let usable = files.entries.filter { fits($0, plan) }
             if !usable.isEmpty {
                 var collect = try Collect.parse([Self.entries])
                 collect.balance = genesis.print(plan.operatorBalance)
@@ -85,15 +85,27 @@ extension GenesisCommand {
             return text?.firstMatch(of: /--self-bond (\S+)/).map { String($0.1) }
         }
 
-        private func hasEnoughBond(_ name: String, for genesis: Genesis) -> Bool {
-            let (path, minimum) = ("\(Self.entries)/\(name)", genesis.parameters.minSelfBond)
+        /// A self-bond is new tokens, and members' stake is assigned to the validators unasked.
+        private func fits(_ name: String, _ plan: FoundingPlan) -> Bool {
+            let (path, draft) = ("\(Self.entries)/\(name)", plan.draft)
             // Collecting reports an unreadable entry.
-            guard let entry = try? GenesisFile.readEntry(path), entry.selfBond < minimum else {
+            guard let entry = try? GenesisFile.readEntry(path) else { return true }
+            let problem: String
+            if entry.selfBond < draft.parameters.minSelfBond {
+                let minimum = draft.print(draft.parameters.minSelfBond)
+                problem = "its self-bond is below the \(minimum) that this list needs"
+            } else if entry.selfBond > plan.selfBond {
+                problem =
+                    "its self-bond of \(draft.print(entry.selfBond)) exceeds the planned "
+                    + draft.print(plan.selfBond)
+            } else if entry.commission > GenesisAdvice.usualCommissionMax {
+                problem = "its commission of \(entry.commissionText) exceeds 20%"
+            } else {
                 return true
             }
             Console.note(
-                "skipped \(printable(path)): its self-bond is below the \(genesis.print(minimum)) "
-                    + "that this list needs; ask for a new entry from \(Self.instructions)")
+                "skipped \(printable(path)): \(problem); ask for a new entry from "
+                    + Self.instructions)
             return false
         }
 
@@ -108,7 +120,7 @@ extension GenesisCommand {
             review(genesis, plan)
             plan.majorityWarning.map(Console.note)
             let advice = GenesisAdvice(genesis)
-            Console.note(advice.lines(for: advice.treasuryWarnings + advice.commissionWarnings))
+            Console.note(advice.lines(for: advice.treasuryWarnings))
             if exists(Self.genesis) { Console.note("warning: \(Self.genesis) was not updated") }
             show(
                 [
@@ -195,7 +207,6 @@ extension GenesisCommand {
             Console.write([
                 .field("entries", "\(names.count) of \(plan.validators)" + names.joined())
             ])
-            // A self-bond is new tokens, and its operator chooses the amount.
             for entry in genesis.validators where entry.selfBond != plan.selfBond {
                 let warning =
                     "warning: \(printable(entry.moniker)) takes a self-bond of "

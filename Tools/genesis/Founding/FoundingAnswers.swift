@@ -25,6 +25,9 @@ struct FoundingAnswers: ParsableArguments {
     @Option(help: "The share of all stake that you expect to vote, like 30%.")
     var turnout: String?
 
+    @Option(help: "New tokens each year, as a share of the supply (default: 2%).")
+    var inflation: String?
+
     @Option(help: "The launch time, like 2027-03-01T12:00:00Z, or now.")
     var time: String?
 
@@ -61,7 +64,7 @@ struct FoundingAnswers: ParsableArguments {
             "name": name, "symbol": symbol, "members": members, "treasury": treasury,
             "turnout": turnout, "time": time, "validators": validators, "page": page,
             "chain-id": chainID, "kind": kind, "protocol-version": protocolVersion, "stake": stake,
-            "equal-amount": equalAmount, "web-host": webHost,
+            "equal-amount": equalAmount, "web-host": webHost, "inflation": inflation,
             "address-column": list.addressColumn, "amount-column": list.amountColumn,
             "name-column": list.nameColumn, "decimal-mark": list.decimalMark?.rawValue,
         ]

@@ -44,6 +44,20 @@ struct FoundingInterview {
         let turnout = try ask(
             \.turnout, "--turnout", "Share of all stake that you expect to vote, like 30%",
             read: FoundingPlan.turnout)
+        try ask(\.inflation, "--inflation", "Yearly inflation, paid to stakers", default: "2%") {
+            let points =
+                $0 == "0"
+                ? 0 : $0.contains("%") ? try PercentText.basisPoints($0, "the inflation") : .max
+            guard points <= 5_000 else {
+                throw CommandError(
+                    "genesis.inflation", "the inflation must be a percentage from 0% to 50%",
+                    hint: "write it like 2%", exit: .usage)
+            }
+            for id in [GeneralParameter.inflationMin, .inflationMax] {
+                try draft.parameters.set(
+                    .general(id), to: ParameterValue(Ratio(UInt32(points), 10_000)))
+            }
+        }
         let example = TimeText.print(Timestamp.now.advanced(by: 3 * Milliseconds.day)).prefix(10)
         try ask(\.time, "--time", "Launch time, like \(example)T12:00:00Z, or now") {
             guard $0 == "now" || TimeText.parse($0) != nil else {

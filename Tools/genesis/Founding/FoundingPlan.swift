@@ -151,6 +151,10 @@ struct FoundingPlan {
                     + draft.print(amounts.clampedSum) + extremes),
             .field("treasury", draft.print(draft.treasury.map(\.amount).clampedSum)),
             .field(
+                "inflation",
+                draft.inflationText(
+                    of: held.advanced(by: draft.treasury.map(\.amount).clampedSum.value))),
+            .field(
                 "self-bonds",
                 "Each operator gets \(draft.print(selfBond)) of new stake. Together they "
                     + "have \(PercentText.print(bonds.value, of: held.value)) of the "

@@ -26,8 +26,8 @@ public struct SSHAgent: Sendable {
     }
 
     /// The keys that the ledger accepts.
-    func identities() throws -> [SSHIdentity] {
-        var reply = try exchange([11], expecting: 12, within: .seconds(5))
+    func identities(within time: Duration = .seconds(5)) throws -> [SSHIdentity] {
+        var reply = try exchange([11], expecting: 12, within: time)
         guard let count = reply.number() else { throw malformed }
         var found: [SSHIdentity] = []
         for _ in 0..<count {
@@ -35,6 +35,10 @@ public struct SSHAgent: Sendable {
             if let identity = SSHIdentity(blob: blob, comment: comment) { found.append(identity) }
         }
         return found
+    }
+
+    public func has(_ key: PublicKey, within time: Duration) throws -> Bool {
+        try identities(within: time).contains { $0.key.ed25519 == key }
     }
 
     /// Returns only a signature that the ledger accepts.

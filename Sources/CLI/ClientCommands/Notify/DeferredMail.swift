@@ -7,23 +7,29 @@ struct DeferredMail: Codable, Equatable {
     static let countMax = 500
     /// How long mail servers keep trying (RFC 5321, section 4.5.4.1).
     private static let lifetimeSeconds = 5 * 86_400
+    /// The least time between two retries, by the same section.
+    static let pauseSeconds = 1_800
 
     let recipient: String
     /// The message, and then its form without a title, in case a spam filter refuses the first.
     var messages: [String]
-    var expiry = Int(Date.now.timeIntervalSince1970) + lifetimeSeconds
+    var expiry = now + lifetimeSeconds
+    /// When a retry last failed. It is saved, because cron starts a new process for each run.
+    var failedAt: Int?
 
-    var isExpired: Bool { expiry <= Int(Date.now.timeIntervalSince1970) }
+    static var now: Int { Int(Date.now.timeIntervalSince1970) }
+    var isExpired: Bool { expiry <= Self.now }
+    var isDue: Bool { failedAt.map { $0 <= Self.now - Self.pauseSeconds || $0 > Self.now } ?? true }
 }
 
 extension MailingList {
-    /// - Returns: whether the message is settled: delivered, refused for its content, or expired.
+    /// - Returns: nil if the message is settled: delivered, refused permanently, or expired.
     /// - Throws: `DeliveryFailure` if the login is refused.
-    func retry(_ mail: DeferredMail) async throws -> Bool {
-        guard let message = mail.messages.first else { return true }
+    func retry(_ mail: DeferredMail) async throws -> MailTransport.Failure? {
+        guard let message = mail.messages.first else { return nil }
         do {
             try await transport.send(message, from: sender, to: [mail.recipient])
-            return true
+            return nil
         } catch {
             guard error.kind != .login else { throw failure(error) }
             if error.kind == .content, mail.messages.count > 1 {
@@ -31,11 +37,11 @@ extension MailingList {
                 plain.messages.removeFirst()
                 return try await retry(plain)
             }
-            // A refused recipient can mean a missing login, which must not empty the queue.
-            let isDropped = error.kind == .content || mail.isExpired
+            // Any other refusal can mean a missing login, which must not empty the queue.
+            let isDropped = error.kind == .content || error.isMailboxRefused || mail.isExpired
             let next = isDropped ? "dropping this message" : "retrying later"
             Console.note("warning: \(failure(error).error.message); \(next)")
-            return isDropped
+            return isDropped ? nil : error
         }
     }
 }
@@ -54,19 +60,27 @@ extension Notifier {
         deferredRetryTime = deferredRetryTime ?? .now + Self.deferredRetryInterval
     }
 
-    /// Stops at each recipient's first failure, so that a long queue costs one attempt.
+    /// A recipient's first failure postpones all their mail, and the server's own postpones
+    /// everybody's, so that a long queue costs one attempt.
     mutating func retryDeferred() async throws {
         guard let list = destination as? MailingList, deferredRetryTime ?? .now <= .now else {
             return
         }
-        var failing: Set<String> = []
-        for mail in progress.state.deferred ?? [] where !failing.contains(mail.recipient) {
-            if try await list.retry(mail) {
+        while let mail = progress.state.deferred?.first(where: \.isDue) {
+            guard let failure = try await list.retry(mail) else {
                 try progress.update { $0.deferred?.removeAll { $0 == mail } }
-            } else {
-                failing.insert(mail.recipient)
+                continue
+            }
+            try progress.update { state in
+                state.deferred = state.deferred?.map { other in
+                    var other = other
+                    if failure.recipient == nil || other.recipient == mail.recipient {
+                        other.failedAt = DeferredMail.now
+                    }
+                    return other
+                }
             }
         }
-        deferredRetryTime = failing.isEmpty ? nil : .now + Self.deferredRetryInterval
+        deferredRetryTime = nil
     }
 }

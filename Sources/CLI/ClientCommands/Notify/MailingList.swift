@@ -7,6 +7,8 @@ import Terminal
 struct MailingList: NoticeDestination {
     /// Keeps a line with an encoded word within 76 characters (RFC 2047, section 2).
     private static let wordBytesMax = 39
+    /// A server must accept 100 (RFC 5321, section 4.5.3.1.8), but some providers accept only 50.
+    private static let recipientsMax = 50
 
     let transport: MailTransport
     let sender: String
@@ -17,31 +19,40 @@ struct MailingList: NoticeDestination {
     var identity: String { "mailto:" + recipients.sorted().joined(separator: ",") }
 
     func deliver(_ notice: ChainNotice) async throws -> [DeferredMail] {
-        var (current, envelope, deferred) = (notice, recipients, [DeferredMail]())
-        while !envelope.isEmpty {
+        var (current, waiting, deferred) = (notice, recipients, [DeferredMail]())
+        var (limit, isStarted) = (Self.recipientsMax, false)
+        let forms = (notice.title == nil ? [notice] : [notice, notice.withoutTitle]).map(message)
+        while !waiting.isEmpty {
+            let envelope = Array(waiting.prefix(limit))
+            limit = Self.recipientsMax
             do {
                 try await transport.send(message(current), from: sender, to: envelope)
-                break
+                waiting.removeFirst(envelope.count)
+                isStarted = true
             } catch {
-                // A title that trips a spam filter must not block all later notices.
+                let index = error.recipient.flatMap(envelope.firstIndex)
                 if error.kind == .content, current.title != nil {
+                    // A title that trips a spam filter must not block all later notices.
                     current = notice.withoutTitle
-                    continue
+                } else if let index, index > 0, error.mayBeRecipientLimit {
+                    limit = index
+                } else if let index, error.kind != .login {
+                    let (refused, isDeferred) = (
+                        waiting.remove(at: index), error.kind == .temporary
+                    )
+                    // If the server takes it for nobody, the notice is retried or fails as a whole.
+                    guard isStarted || !waiting.isEmpty || !isDeferred && !deferred.isEmpty else {
+                        throw failure(error)
+                    }
+                    let next = isDeferred ? "deferring" : "skipping"
+                    Console.note("warning: \(failure(error).error.message); \(next) this recipient")
+                    if isDeferred { deferred.append(.init(recipient: refused, messages: forms)) }
+                } else {
+                    // Retrying the whole notice would repeat it for those who have it.
+                    guard isStarted else { throw failure(error) }
+                    Console.note("warning: \(failure(error).error.message); deferring the rest")
+                    return deferred + waiting.map { .init(recipient: $0, messages: forms) }
                 }
-                guard let refused = error.recipient, error.kind != .login else {
-                    throw failure(error)
-                }
-                envelope.removeAll { $0 == refused }
-                let isDeferred = error.kind == .temporary
-                // If the server takes it for nobody, the notice is retried or fails as a whole.
-                guard !envelope.isEmpty || !isDeferred && !deferred.isEmpty else {
-                    throw failure(error)
-                }
-                let next = isDeferred ? "deferring" : "skipping"
-                Console.note("warning: \(failure(error).error.message); \(next) this recipient")
-                guard isDeferred else { continue }
-                let forms = notice.title == nil ? [notice] : [notice, notice.withoutTitle]
-                deferred.append(DeferredMail(recipient: refused, messages: forms.map(message)))
             }
         }
         return deferred
@@ -74,7 +85,9 @@ struct MailingList: NoticeDestination {
         let body = ChainNotice.defused(notice.text) + (notice.url.map { "\r\n\r\n" + $0 } ?? "")
         let id = Digest(.message, Array((notice.id + identity).utf8)).hex.prefix(32)
         let lines: [String] = [
-            "From: \(sender)", "To: " + recipients.joined(separator: ",\r\n "),
+            // Members must not learn each other's addresses.
+            "From: \(sender)",
+            "To: " + (recipients.count == 1 ? recipients[0] : "undisclosed-recipients:;"),
             "Subject: " + Self.encodedWords("[\(notice.chainId)] \(notice.headline)\(title)"),
             "Date: \(Self.now)", "Message-ID: <\(id)\(sender.drop { $0 != "@" })>",
             "MIME-Version: 1.0", "Content-Type: text/plain; charset=utf-8",

@@ -1,6 +1,6 @@
 import Terminal
 
-/// A webhook or a mailing list.
+/// A webhook, a program or a mailing list.
 protocol NoticeDestination: Sendable {
     /// For messages, so it contains no secret.
     var name: String { get }

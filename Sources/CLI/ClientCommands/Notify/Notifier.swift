@@ -61,7 +61,9 @@ struct Notifier: Sendable {
             guard let requested = failure.retrySeconds, mayRetry(failures) else {
                 throw addingResumeHint(to: failure.error)
             }
-            let seconds = max(requested, 1 << min(failures - 1, 6))
+            // A mail server asks for long pauses, and a program may have reached some receivers.
+            let longest = destination is Webhook ? 64 : DeferredMail.pauseSeconds
+            let seconds = max(requested, min(1 << min(failures - 1, 20), longest))
             Console.note("warning: \(failure.error.message); retrying in \(seconds)s")
             return seconds
         } catch let error as CommandError where error.isTransient {
@@ -158,8 +160,8 @@ struct Notifier: Sendable {
         return CommandError(
             error.code, error.message,
             hint: (error.hint.map { $0 + "; " } ?? "")
-                + "the next run sends this notification again; if you correct the webhook or the "
-                + "recipients, add --since \(height), because each has its own progress",
+                + "the next run sends this notification again; if you correct the "
+                + "destination, add --since \(height), because each has its own progress",
             exit: error.exit == .usage ? .usage : .failed)
     }
 }

@@ -8,7 +8,8 @@ import Terminal
 
 package struct NotifyCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "notify", abstract: "Send notifications to a webhook or by e-mail.",
+        commandName: "notify",
+        abstract: "Send notifications to a webhook, to a program or by e-mail.",
         discussion: """
             Reports each proposal from its draft to its execution, jailed validators, elected \
             committees, and a watched account's motions, recovery and key changes. It resumes \
@@ -21,7 +22,11 @@ package struct NotifyCommand: AsyncParsableCommand {
     @Option(help: "A file with the secret URL to post to; - reads standard input.")
     var webhookFile: String?
 
-    @Option(help: "The payload format (default: slack or discord for their URLs, otherwise json).")
+    @Option(help: "A shell command that reads each notification as text, like 'apprise -c FILE'.")
+    var command: String?
+
+    @Option(
+        help: "The webhook's format (default: slack or discord for their URLs, otherwise json).")
     var format: WebhookFormat?
 
     @Option(help: "An account or committee whose motions and key changes to report. Repeatable.")
@@ -48,8 +53,12 @@ package struct NotifyCommand: AsyncParsableCommand {
     package init() {}
 
     package func validate() throws {
-        guard webhookFile != nil || mail.isGiven else {
-            throw ValidationError("pass --webhook-file or --mail-to")
+        guard webhookFile != nil || command != nil || mail.isGiven else {
+            throw ValidationError("pass --webhook-file, --command or --mail-to")
+        }
+        // The shell would accept every notification, and deliver none.
+        guard command?.allSatisfy(\.isWhitespace) != true else {
+            throw ValidationError("--command is empty")
         }
         guard page.map({ URL(web: $0) != nil && $0.utf8.count <= 256 }) ?? true else {
             throw ValidationError("--page must be a URL such as https://dao.example.org")
@@ -87,6 +96,7 @@ package struct NotifyCommand: AsyncParsableCommand {
             try GivenText.read(fileOrInput: $0, missing: "file.read")
         }
         if let saved { all.append(try Webhook(saved, format: format)) }
+        if let command { all.append(NoticeProgram(command: command)) }
         return all
     }
 

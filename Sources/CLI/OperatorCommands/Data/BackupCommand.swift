@@ -191,8 +191,7 @@ package struct BackupCommand: ParsableCommand {
             return try home.withCopy { copy in
                 let height = try home.open(copy.path) { $1.height }
                 try writing(to: folder) {
-                    try FileManager.default.moveItem(
-                        atPath: copy.path, toPath: "\(part.path)/\(database)")
+                    try copy.move(to: "\(part.path)/\(database)")
                     try DocumentFiles(home.folder).copy(to: HomeFolder(path: part.path))
                 }
                 return height
@@ -340,16 +339,11 @@ package struct BackupCommand: ParsableCommand {
             }
             options.output.note(
                 "The signing record is missing. Make sure that no other node has the key. Then "
-                    + "run this, where URL is another validator's API, or a follower's if yours "
-                    + "is the only validator:",
+                    + "run this, where URL is another validator's API:",
                 "  "
                     + Shell.command([
                         "validator", "resume", "--node-home", home.path, "--node", "URL",
-                    ]),
-                "A non-validator can start with the command below. So can a chain's only "
-                    + "validator if no other node has its blocks; it then replaces every block "
-                    + "created after the backup:",
-                "  " + Shell.command(start + ["--i-lost-state"]))
+                    ]))
         }
     }
 }

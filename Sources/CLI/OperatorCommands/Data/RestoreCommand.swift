@@ -31,14 +31,6 @@ extension SnapshotCommand {
         @Flag(help: "Replace an earlier restart on which no validator has a block.")
         var replaceGenesis = false
 
-        @Flag(
-            help: """
-                Let the seat's key vote although it was archived, or its signing record was lost. \
-                If the key has voted on the new chain, or returns to the old one, this risks \
-                double-signing and slashing.
-                """)
-        var neverVotedOnNewChain = false
-
         @OptionGroup var options: HomeOptions
 
         func run() throws {
@@ -54,9 +46,8 @@ extension SnapshotCommand {
             try home.files.makeFolders()
             try home.files.whileStopped {
                 try home.mapped {
-                    var seat: SeatCheck?
                     func review(_ state: Snapshot) throws {
-                        seat = try checkSeat(of: home.files, on: chain, state)
+                        try checkSeat(of: home.files, on: chain, state)
                     }
                     if let change {
                         let kept = try change.run(
@@ -66,13 +57,6 @@ extension SnapshotCommand {
                     } else {
                         try restore(snapshot, in: home, review: review)
                     }
-                    guard neverVotedOnNewChain else { return }
-                    guard let seat else {
-                        return Console.note(
-                            "warning: --never-voted-on-new-chain has no effect without the "
-                                + "snapshot of a restart; use `validator resume`")
-                    }
-                    try seat.repair()
                 }
             }
             let new = chain.continuation.map { _ in [Line.field("chain", "\(chain.hash)")] } ?? []
@@ -82,17 +66,13 @@ extension SnapshotCommand {
             options.output.note("Create a new backup: the earlier ones belong to the old chain.")
         }
 
-        private func checkSeat(of home: NodeHome, on chain: Genesis, _ state: Snapshot) throws
-            -> SeatCheck
-        {
-            let check = try SeatCheck(home, on: chain, state: state)
-            let problems = check.problems(neverVoted: neverVotedOnNewChain)
+        private func checkSeat(of home: NodeHome, on chain: Genesis, _ state: Snapshot) throws {
+            let problems = try SeatCheck(home, on: chain, state: state).problems
             for problem in problems { Console.note("warning: " + problem) }
             // A script continues, because the command can be repeated or corrected.
             if !problems.isEmpty, Console.isInputTerminal {
                 try confirmLoss("Continue anyway?", isConfirmed: yes)
             }
-            return check
         }
 
         /// Installs a snapshot of the home's chain, or the one that its genesis continues.

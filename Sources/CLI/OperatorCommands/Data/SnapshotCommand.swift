@@ -69,7 +69,7 @@ package struct SnapshotCommand: ParsableCommand {
                 return
             }
             throw StorageError.io(
-                path: home.folder.data,
+                path: database.path,
                 detail: "the disk is full: \(free >> 20) MiB free, but exporting the state needs "
                     + "\(needed >> 20 + 1) MiB; free some space and try again")
         }

@@ -129,6 +129,7 @@ struct HomeCheck {
                     ]))
             }
             try home.checkPresent()
+            try home.checkNoDuplicate()
             for key in home.consensusKeys { _ = try home.readKey(key) }
             let key = try home.readKey(.consensus).publicKey
             guard home.exists(home.signedVotes) else {

@@ -105,7 +105,8 @@ struct MachineCheck {
     /// A running node reports this itself.
     private func checkTreeFiles(_ checkup: inout Checkup) {
         let path = "\(HomeFolder(path: home.path).database)/\(Database.treeDirectory)"
-        guard process == nil, home.exists(path), access(path + "/", W_OK) != 0 else { return }
+        guard process == nil, home.exists(path), access(path + "/", W_OK) != 0, errno != EROFS
+        else { return }
         checkup.wrong(
             "tree files", "cannot write to \(path)",
             cure: "make it a directory that the node's user owns: `ls -ld \(Shell.quoted(path))`")
@@ -115,6 +116,13 @@ struct MachineCheck {
     private static let syncMillisecondsMax: UInt64 = 50
 
     private func checkDiskSpeed(_ checkup: inout Checkup) {
+        if [home.path, home.data].contains(where: { access($0, W_OK) != 0 && errno == EROFS }) {
+            return checkup.wrong(
+                "read-only", "the file system of \(home.path) or its data is read-only",
+                cure:
+                    "look for disk errors with `dmesg`, and rescue the validator to another disk: "
+                    + Shell.command(["validator", "export", "FILE", "--node-home", home.path]))
+        }
         guard let microseconds = DiskTrial.syncMicroseconds(in: home.path) else {
             checkup.wrong(
                 "disk speed", "cannot write to \(home.path)",

@@ -2,6 +2,7 @@ import Chain
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import Host
 import Logging
 import Node
@@ -23,17 +24,11 @@ struct NodeRun {
 
     let home: NodeHome
     var configuration: NodeConfiguration
-    var lostState = false
     var observer = Observer()
     var signer: SignerConnection?
 
     func run() async throws {
         let genesis = try home.checkedGenesis()
-        if lostState {
-            try home.requireLocalSigner(
-                otherwise: "omit --i-lost-state. If the signer's record is lost or must be "
-                    + "discarded, move it aside and run `signer resume` on the signer's machine")
-        }
         var run = self
         run.signer = try configuration.operations.signer.map {
             try home.signerConnection($0, chain: genesis.chainID)
@@ -45,7 +40,10 @@ struct NodeRun {
     }
 
     private func runNodes(of genesis: Genesis) async throws {
-        if signer == nil { try home.checkPresent() }
+        if signer == nil {
+            try home.checkPresent()
+            try home.checkNoDuplicate()
+        }
         let level = Logger.Level(rawValue: configuration.logLevel) ?? .info
         let logger = Logger(label: "althing") { [configuration, observer] label in
             LogOutput(
@@ -78,19 +76,15 @@ struct NodeRun {
     /// Restarts the node within the process after state sync or a change of its signer role.
     private func runUntilStopped(_ genesis: Genesis, _ logger: Logger) async throws {
         var patience = ContinuousClock.now
-        var lostState = lostState
         var fencings = 0
         while !Task.isShuttingDownGracefully {
             do {
                 let service = try Self.whileSignalsKill {
-                    try self.service(genesis, logger, lostState: lostState)
+                    try self.service(genesis, logger)
                 }
                 return try await run(service)
             } catch is SnapshotFetched {
                 patience = .now + .seconds(10)
-                // The operator has spoken of the data of then: a lone validator must not take a
-                // snapshot for the end of its chain.
-                lostState = false
             } catch let change as RoleChange {
                 // Fenced repeatedly while it stays the active node.
                 fencings = change != .fenced ? 0 : .now < patience ? fencings + 1 : 1
@@ -121,7 +115,7 @@ struct NodeRun {
         return try work()
     }
 
-    private func service(_ genesis: Genesis, _ logger: Logger, lostState: Bool) throws
+    private func service(_ genesis: Genesis, _ logger: Logger) throws
         -> any Service
     {
         let folder = HomeFolder(path: home.path)
@@ -129,7 +123,7 @@ struct NodeRun {
         do {
             let node = try Node(
                 configuration: configuration, home: folder, genesis: genesis,
-                signing: try signing(lostState: lostState), networkKey: try home.readKey(.network),
+                signing: try signing(), networkKey: try home.readKey(.network),
                 logger: logger
             ) { [observer] port in
                 observer.listens(port)
@@ -174,7 +168,7 @@ struct NodeRun {
         }
     }
 
-    private func signing(lostState: Bool) throws -> Signing {
+    private func signing() throws -> Signing {
         if let signer { return .remote(signer, localKeys: home.localPublicKeys) }
         guard !home.consensusKeys.isEmpty else { return .none }
         // Report a damaged key now, rather than through missed votes later.
@@ -190,7 +184,7 @@ struct NodeRun {
             }
             return found
         }
-        return .local(keys, isRecordLost: lostState)
+        return .local(keys)
     }
 
     private func run(_ service: any Service) async throws {
@@ -207,6 +201,8 @@ struct NodeRun {
                 hint: "install a release that supports this version and restart the node",
                 exit: .refused)
         } catch NodeFailure.keyInUse(let vote) {
+            // A supervisor restarts the node, whose startup check can miss the other host.
+            if signer == nil { try? HomeEntry.duplicate.replace(in: home.path, with: []) }
             throw StartCommandError.of(vote, home: home.path, isRemote: signer != nil)
         } catch NodeFailure.otherHistory(let history) {
             throw StartCommandError.of(.otherHistory(history), home: home)

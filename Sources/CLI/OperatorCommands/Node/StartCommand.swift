@@ -31,22 +31,12 @@ extension NodeCommand {
         @Option(help: "Override a setting from althing.toml, as KEY=VALUE.")
         var set: [String] = []
 
-        @Flag(
-            name: .customLong("i-lost-state"),
-            help: """
-                Start without the lost double-sign record, and vote from the next epoch \
-                (immediately for a sole validator). If another node uses the same key, you risk \
-                double-signing and slashing.
-                """)
-        var lostState = false
-
         @OptionGroup var launch: LaunchOptions
 
         func run() async throws {
             let home = NodeHome(Home.nodePath(home))
             try launch.installGenesis(in: home)
-            try await NodeRun(home: home, configuration: settings(of: home), lostState: lostState)
-                .run()
+            try await NodeRun(home: home, configuration: settings(of: home)).run()
         }
 
         private func settings(of home: NodeHome) throws -> NodeConfiguration {
@@ -91,13 +81,18 @@ enum StartCommandError {
                     + "or export this state: "
                     + Shell.command(["snapshot", "create", "FILE", "--home", home.path]),
                 exit: .refused)
+        case .fewOpenFiles:
+            CommandError(
+                "node.open_files", error.description, hint: "raise `LimitNOFILE` or `ulimit -Hn`",
+                exit: .refused)
         case .developmentOnly:
             CommandError("node.development_only", error.description, exit: .refused)
-        case .genesisMismatch(_, let expected, _)
+        case .genesisMismatch(_, let expected, let found)
         where home.exists(HomeFolder(path: home.path).keptData(of: expected) + "/db"):
             CommandError(
                 "node.genesis_mismatch", error.description,
-                hint: "a switch to a restarted chain was interrupted; repeat `snapshot restore`",
+                hint: "a switch to a restarted chain was interrupted; repeat `snapshot restore` "
+                    + "with the genesis whose hash is \(found), even if you correct it afterwards",
                 exit: .refused)
         case .genesisMismatch(_, _, let found):
             CommandError(
@@ -120,11 +115,8 @@ enum StartCommandError {
         case .signerRecordMissing:
             CommandError(
                 "signer.record_missing", error.description,
-                hint: "restore the signing record from the validator's previous host. If it is "
-                    + "lost and no other host uses the key, start with --i-lost-state to sit out "
-                    + "an epoch, or run this to vote immediately (URL is another validator's API, "
-                    + "or a follower's if yours is the only validator): " + resume(home.path)
-                    + "\nAfter a chain restart, repeat `snapshot restore` and follow its warning",
+                hint: "make sure that no other host uses the key, then run (URL is another "
+                    + "validator's API): " + resume(home.path),
                 exit: .refused)
         case .signerClientInUse:
             CommandError(
@@ -160,24 +152,14 @@ enum StartCommandError {
 
     /// A vote that the record does not have: this home is from a backup, or not the only one.
     static func of(_ vote: UnknownVote, home: String, isRemote: Bool = false) -> CommandError {
-        guard vote.isBeyondRecord else {
-            return CommandError(
-                "node.keyInUse",
-                "the node stopped: another host is voting with this validator's key: \(vote)",
-                hint: "find and stop the other host before you restart this node",
-                exit: .halted)
-        }
+        let cause =
+            vote.isBeyondRecord
+            ? "this home was restored from a backup, or another host is voting"
+            : "another host is voting"
         return CommandError(
-            "node.keyInUse",
-            "the node stopped: this home was restored from a backup, or another host is voting "
-                + "with this validator's key: \(vote)",
-            hint: "stop the other host if there is one. After restoring a backup, make sure that "
-                + "all other validators are running, then update the signing record (URL is "
-                + "another validator's API, or a follower's if yours is the only validator): "
-                + (isRemote
-                    ? Shell.command(["signer", "resume", "--home", "SIGNER-HOME", "--node", "URL"])
-                    : resume(home)),
-            exit: .halted)
+            "node.keyInUse", "the node stopped: \(cause) with this validator's key: \(vote)",
+            hint: "stop the other host if there is one, then run (URL is another validator's "
+                + "API): " + resume(isRemote ? "SIGNER-HOME" : home), exit: .halted)
     }
 
     private static func resume(_ home: String) -> String {

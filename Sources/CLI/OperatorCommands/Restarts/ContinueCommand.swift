@@ -55,8 +55,10 @@ struct ContinueCommand: ParsableCommand {
     @Option(help: "Remove these validators permanently, and unbond their self-bonds.")
     var retire: [String] = []
 
-    @Flag(help: "Leave its power to stake that has just been redelegated from those validators.")
-    var keepMovedStake = false
+    @Flag(
+        inversion: .prefixedNo,
+        help: "Whether stake that has just been redelegated from those validators keeps its power.")
+    var keepMovedStake: Bool?
 
     @Option(help: "Replace a consensus key, with a file from `genesis replace-key`. Repeatable.")
     var replaceKey: [String] = []
@@ -73,7 +75,7 @@ struct ContinueCommand: ParsableCommand {
     @OptionGroup var output: OutputOptions
 
     func validate() throws {
-        guard !keepMovedStake || !(without + retire).isEmpty else {
+        guard keepMovedStake == nil || !(without + retire).isEmpty else {
             throw ValidationError("--keep-moved-stake needs --without or --retire")
         }
     }
@@ -88,7 +90,7 @@ struct ContinueCommand: ParsableCommand {
                 + replaceKey.map { try replacement(in: $0, old) }
             var terms = Continuation.Terms(
                 amendments: Array(Set(amendments)), ancestors: old.genesis.lineage)
-            terms.deactivatesMovedStake = !keepMovedStake
+            terms.deactivatesMovedStake = keepMovedStake != true
             guard absent.count <= Continuation.absentMax,
                 terms.amendments.count <= Continuation.Terms.amendmentsMax,
                 terms.ancestors.count <= Continuation.Terms.ancestorsMax
@@ -104,8 +106,17 @@ struct ContinueCommand: ParsableCommand {
                     exit: .usage)
             }
             let execution = try check(new, old)
+            let review = RestartReview(new, restart, execution, old: old)
+            // Either choice can hand the chain to one validator, and no rule can tell which does.
+            if keepMovedStake == nil, let moved = review.movedStake {
+                throw CommandError(
+                    "genesis.moved_stake", moved,
+                    hint: "pass --keep-moved-stake if its owners fled a failing validator, or "
+                        + "--no-keep-moved-stake if they backed the halt; nothing was written",
+                    exit: .usage)
+            }
             try GenesisFile.write(new, to: writeTo)
-            report(new, restart, RestartReview(new, restart, execution, old: old))
+            report(new, restart, review)
         }
     }
 

@@ -46,7 +46,7 @@ struct RestartReview {
         }
     }
 
-    private var movedStake: String? {
+    var movedStake: String? {
         guard !outlook.movedStake.isEmpty else { return nil }
         let parts = outlook.movedStake.map {
             let moniker = Queries.validator(operator: $0.validator, over: old.state)?.moniker ?? ""
@@ -54,8 +54,6 @@ struct RestartReview {
         }
         return "stake was just redelegated from the removed validators: "
             + parts.joined(separator: ", ")
-            + (genesis.continuation?.terms?.deactivatesMovedStake == true
-                ? ". It loses its power; if it is honest, pass --keep-moved-stake" : "")
     }
 
     /// Nothing shows that a validator without a seat on the halted chain has a running node.

@@ -10,8 +10,6 @@ import Terminal
 /// Compares a home's keys and signing record with its validator's seat on a restarted chain. Going
 /// back undoes key rotations on the chain, but not in the home.
 struct SeatCheck {
-    private static let flag = "--never-voted-on-new-chain"
-
     private let home: NodeHome
     private let chain: Genesis
     /// The consensus keys that the chain expects, in the order of their use.
@@ -53,15 +51,16 @@ struct SeatCheck {
         !home.usesRemoteSigner && !missing.isEmpty && missing.allSatisfy(home.archivedKeys.contains)
     }
 
+    var isRepairable: Bool { isArchived || hasRecordGap }
+
     /// What keeps the validator from voting.
-    ///
-    /// - Parameter neverVoted: whether `repair` will run.
-    func problems(neverVoted: Bool) -> [String] {
+    var problems: [String] {
+        let resume = ["validator", "resume", "--node-home", home.path, "--genesis", home.genesis]
         let repeating =
-            "If it has never voted on the new chain, on any host, repeat this command "
-            + "with \(Self.flag)"
+            "If it has never voted on the new chain, on any host, run `\(Shell.command(resume))` "
+            + "after the switch"
         var found: [String] = []
-        if let key = missing.first, !(isArchived && neverVoted) {
+        if let key = missing.first {
             let replace = "run `genesis replace-key`, and ask for a corrected restart"
             found.append(
                 "the new chain needs the consensus key \(key), which "
@@ -70,7 +69,7 @@ struct SeatCheck {
                             + "be stolen, \(replace)"
                         : "this validator lacks. Restore it from a backup, or \(replace)"))
         }
-        if hasRecordGap, !neverVoted {
+        if hasRecordGap {
             found.append(
                 "the signing record is missing or was lost after the restart's block, so this key "
                     + "will not vote at first. \(repeating)")
@@ -89,18 +88,8 @@ struct SeatCheck {
 
     /// Lets the seat's key vote from the first view. The operator vouches that it never has.
     func repair() throws {
-        guard !home.usesRemoteSigner else {
-            return Console.note(
-                "warning: \(Self.flag) does not reach a remote signer; if it has lost its record, "
-                    + "stop it and run `althing signer resume --home HOME --genesis FILE "
-                    + "--never-voted-on-new-chain`")
-        }
-        guard isArchived || hasRecordGap else {
-            return Console.note("warning: \(Self.flag) has no effect: the signing record is intact")
-        }
         if isArchived { try home.useKeys(needed) }
         guard hasRecordGap else { return }
         try ResumePoint(startOf: chain).write(to: home.signedVotes)
-        try home.adopt(home.signedVotes)
     }
 }

@@ -67,7 +67,11 @@ extension SignerCommand {
             if home.isLocked, !isServed(key) {
                 Console.note("warning: the running signer has not loaded the key; restart it")
             }
-            guard !known.contains(where: { $0.key == key }) else { return }
+            guard !known.contains(where: { $0.key == key }) else {
+                return Console.note(
+                    "this key was already linked; the agent offers a new key on the device only "
+                        + "after you restart it")
+            }
             Console.note(
                 "next: back up \(home.settingsFile). If the validator exists, register the key on "
                     + "its active node: "

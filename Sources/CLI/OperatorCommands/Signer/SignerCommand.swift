@@ -167,85 +167,20 @@ package struct SignerCommand: ParsableCommand {
 
     struct Resume: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "resume", abstract: "Rebuild a stopped signer's lost signing record.",
-            discussion: """
-                Works like `validator resume`. Make sure that no other signer has these keys.
-
-                Example:
-                  althing signer resume --home ~/signer --node http://10.0.0.2:7070
-                """)
+            commandName: "resume", abstract: "Run `validator resume` on the signer's home.",
+            discussion:
+                "Example:\n  althing signer resume --home ~/signer --node http://10.0.0.2:7070")
 
         @Option(help: "Another validator's API, or a follower's if yours is the only validator.")
         var node: String?
 
-        @Option(
-            help: "Instead of --node: a restart's genesis, on which the keys will vote at once.")
-        var genesis: String?
-
-        @Flag(help: "Confirm this for --genesis. If it is false on any host, you risk slashing.")
-        var neverVotedOnNewChain = false
-
-        @Flag(name: .shortAndLong, help: "Skip the confirmation.")
-        var yes = false
-
         @OptionGroup var home: SignerHome
-        @OptionGroup var password: PasswordOptions
-
-        func validate() throws {
-            guard (node == nil) != (genesis == nil), neverVotedOnNewChain == (genesis != nil) else {
-                throw ValidationError(
-                    "pass --node URL, or --genesis FILE with --never-voted-on-new-chain")
-            }
-        }
+        @OptionGroup var resume: ResumeOptions
 
         func run() async throws {
-            let settings = try home.settings()
-            let chain = settings.chainID
-            let nodes = settings.nodes.map {
-                $0.name + ($0.name == settings.active ? " (active)" : "")
-            }
-            Console.note(
-                "allowed nodes: \(printable(nodes.joined(separator: ", "))). After a restore, "
-                    + "repeat any later `signer revoke`, `promote` and `configure` before the start"
-            )
-            let keys = try home.whileLocked { try home.unlock(password).keys }
-            let point: ResumePoint
-            if let node {
-                point = try await Resumer(
-                    client: try Client(base: node, patience: 30),
-                    keys: keys.consensusKeys + settings.linkedKeys.map(\.key),
-                    networkKey: keys.networkKey, isOnChain: { $0.chainID == chain.text }
-                ).find(isConfirmed: yes)
-            } else {
-                guard let start = try start(of: genesis ?? "", on: chain) else {
-                    return Console.note("the signing record is intact; nothing was changed")
-                }
-                point = start
-            }
-            try home.whileLocked {
-                // The node must load the new record.
-                unlink(home.session)
-                try point.write(to: home.record)
-            }
-            Console.write(node == nil ? "the keys will vote on the restarted chain" : point.summary)
+            let client = try node.map { try Client(base: $0, patience: 30) }
+            Console.write(try await resume.run(in: home, asking: client).summary)
             Console.note("next: " + home.command("start"))
-        }
-
-        /// Nil if the record already lets the keys vote there.
-        private func start(of file: String, on chain: ChainID) throws -> ResumePoint? {
-            let restart = try GenesisFile.readChecked(file)
-            guard restart.continuation != nil, restart.chainID == chain else {
-                throw CommandError(
-                    "genesis.other_chain", "\(file) is not a restart of \(chain.text)",
-                    hint: "pass the file from `genesis continue`", exit: .refused)
-            }
-            let isEmpty = (try? SignerRecord.history(in: home.record))?.isEmpty == true
-            guard try isEmpty || SignerRecord.silences(in: home.record, restart) else { return nil }
-            try confirmLoss(
-                "This lifts the protection for all votes that the record lacks from epoch "
-                    + "\(restart.firstEpoch) on. Have these keys never voted on \(restart.hash), "
-                    + "or on a later restart?", isConfirmed: yes)
-            return ResumePoint(startOf: restart)
         }
     }
 

@@ -20,6 +20,8 @@ struct SignerHome: ParsableArguments {
     var settingsFile: String { HomeEntry.signerSettings.path(in: path) }
     var keysFile: String { HomeEntry.sealedKeys.path(in: path) }
     var record: String { HomeEntry.signerVotes.path(in: path) }
+    /// The active node's report of a vote that the record lacks.
+    var duplicate: String { HomeEntry.signerDuplicate.path(in: path) }
     var session: String { HomeEntry.signerSession.path(in: path) }
 
     func command(_ words: String...) -> String {

@@ -23,7 +23,7 @@ struct SignerMonitor: Sendable {
             case .standby: "If this lasts, run `doctor` on that node."
             case .keyInUse:
                 "Stop every other signer or node with this key. Then stop this signer and run "
-                    + "`althing signer resume --home HOME --node URL`."
+                    + "`althing validator resume --node-home HOME --node URL`."
             case .refusals: "Check the signer's log. Never delete the signing record."
             case .disk: "Free some disk space. The signer exits when the disk is full."
             case .settings: "Correct the file; `signer status` names the error."

@@ -35,6 +35,10 @@ struct SignerService: ~Copyable {
 
     /// Why the agent gave no signature, until it gives one.
     private var agentFailure: (message: String, at: Duration)?
+    /// Why the agent does not offer the current or the pending key.
+    private var absentKey: String?
+    private var keysCheckedAt: Duration?
+    private var lastVotingKey: PublicKey?
 
     /// Oldest first. The reply has room for a limited number.
     private var publicKeys: [PublicKey] {
@@ -54,6 +58,11 @@ struct SignerService: ~Copyable {
         self.keys = keys.consensus.map { ConsensusKey(SigningKey(seed: $0)) }
         seeds = keys
         networkKey = keys.networkKey
+        // A restart must not let the key sign beside its duplicate.
+        if let text = try? GivenText.read(file: home.duplicate) {
+            unknownVotes[String(text.prefix { $0 != "\n" })] = String(
+                text.drop { $0 != "\n" }.dropFirst())
+        }
         // The node that had the session before a restart comes first.
         if signer.session != nil { lease = (settings.active, .zero) }
     }
@@ -62,12 +71,12 @@ struct SignerService: ~Copyable {
         _ home: SignerHome, _ chain: ChainID
     ) throws -> FencedSigner<SystemFiles> {
         let resume =
-            "run, with another validator's API (after a chain restart, see its --genesis): "
-            + home.command("resume", "--node", "URL")
+            "run, with another validator's API: "
+            + Shell.command(["validator", "resume", "--node-home", home.path, "--node", "URL"])
         do throws(StorageError) {
             let signer = try FencedSigner(
                 chain: chain, record: home.record, session: home.session, on: SystemFiles())
-            // `signer init` never leaves it empty. The silence after `--i-lost-state` depends on
+            // `signer init` never leaves it empty. Sitting out an epoch depends on
             // block times, which a signer cannot check.
             guard !signer.history.isEmpty, signer.history.silentSince == nil else {
                 throw .missing(path: home.record)
@@ -86,8 +95,7 @@ struct SignerService: ~Copyable {
         }
     }
 
-    /// Nil if the node must try again.
-    mutating func respond(to request: SignerRequest, from client: PublicKey) -> SignerReply? {
+    mutating func respond(to request: SignerRequest, from client: PublicKey) -> SignerReply {
         // A fenced node could withhold its heartbeats, so votes also refresh the settings.
         let isVote = if case .sign = request { true } else { false }
         if !isVote || settingsReadAt + Self.settingsLifetime < .now { reloadSettings() }
@@ -105,7 +113,9 @@ struct SignerService: ~Copyable {
         case .report(let session, let report):
             guard session == nil || renew(session, for: name) else { return .fenced }
             take(report, from: name)
-            return .reported(status, isKeyInUse: unknownVote != nil, failsOver: settings.failsOver)
+            return .reported(
+                status, isKeyInUse: unknownVote != nil, failsOver: settings.failsOver,
+                keyProblem: agentProblem ?? absentKey)
         case .open(let session): return isActive ? open(session, for: name) : .fenced
         case .sign(let session, let vote):
             return renew(session, for: name) ? sign(vote, in: session) : .fenced
@@ -133,7 +143,8 @@ struct SignerService: ~Copyable {
         }
     }
 
-    private mutating func sign(_ vote: VoteRequest, in session: Digest) -> SignerReply? {
+    private mutating func sign(_ vote: VoteRequest, in session: Digest) -> SignerReply {
+        lastVotingKey = vote.key
         // Only the active node's claim stops the signing, since it could withhold votes anyway.
         let isUnsafe = settings.active.flatMap { unknownVotes[$0] } != nil
         let key = isUnsafe ? nil : keys.last { $0.publicKey == vote.key }
@@ -146,7 +157,7 @@ struct SignerService: ~Copyable {
             return try? request?.get()
         }
         // A node never repeats a refused vote, so an outage must not look like a refusal.
-        if let request, signature(from: request) == nil { return nil }
+        if let request, signature(from: request) == nil { return .unavailable }
         let time = now - before
         if case .signed = reply { policy.signedAt = now }
         monitor.signTimes.add(microseconds: Int64(time / .microseconds(1)))
@@ -244,14 +255,31 @@ extension SignerService {
     private mutating func take(_ report: NodeReport, from name: String) {
         policy.hear(name, report, at: now)
         guard let vote = report.votes.first(where: signer.history.lacks) else { return }
-        unknownVotes[name] =
+        let isNew = unknownVotes[name] == nil
+        let message =
             "The node \(name) saw a vote in view \(vote.view) of epoch \(vote.epoch) that is not "
             + "in the signing record: another host uses the key, or this directory is an old copy."
+        unknownVotes[name] = message
+        guard isNew, name == settings.active else { return }
+        try? home.write(Array("\(name)\n\(message)".utf8), to: home.duplicate)
+    }
+
+    /// A pending key signs nothing for two epochs, so only this finds its failure in time.
+    private mutating func checkLinkedKeys() {
+        guard keysCheckedAt.map({ now >= $0 + .seconds(10) }) ?? true else { return }
+        keysCheckedAt = now
+        let needed = settings.linkedKeys.filter {
+            $0 == settings.linkedKeys.last || $0.key == lastVotingKey
+        }
+        absentKey = needed.lazy.compactMap(\.problem).first
+        guard let absentKey else { return }
+        warn("The SSH agent lacks a key.", ["error": "\(absentKey)"], level: .error)
     }
 
     /// Fails over if necessary, and assesses the signer's health.
     mutating func supervise() -> SignerMonitor {
         reloadSettings()
+        checkLinkedKeys()
         let (history, now) = (signer.history, now)
         let standbys = settings.nodes.map(\.name).filter { $0 != settings.active }
         // The node's claim only selects what to look for; the record stays as it is.
@@ -318,7 +346,7 @@ extension SignerService {
     private func problems(_ standbys: [String]) -> [HealthJSON.Issue] {
         var found: [(cause: SignerMonitor.Cause, message: String)] = []
         if let unknownVote { found.append((.keyInUse, unknownVote)) }
-        if let agentProblem { found.append((.agent, "Cannot sign: \(agentProblem).")) }
+        if let text = agentProblem ?? absentKey { found.append((.agent, "Cannot sign: \(text).")) }
         if !areSettingsValid {
             found.append(
                 (.settings, "Cannot read \(home.settingsFile), so no node can be promoted."))

@@ -12,11 +12,11 @@ extension ValidatorCommand {
     struct Export: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "export",
-            abstract: "Export a validator's keys to migrate it to another machine.",
+            abstract: "Export a validator to migrate it to another machine.",
             discussion: """
-                The password-encrypted file contains the consensus keys, their double-sign record \
-                and the network key. Stop the node first. After the export, the old node refuses \
-                to start.
+                The file contains the password-encrypted keys, the signing record and the node's \
+                data. Stop the node first. After the export, the old node refuses to start. If \
+                the command is interrupted, repeat it.
 
                 Example:
                   althing validator export moving.key --node-home ~/v5
@@ -28,25 +28,51 @@ extension ValidatorCommand {
         @Option(help: "The node's home directory.")
         var nodeHome: String
 
+        @Flag(help: "Leave out the data, if it is damaged or the new home has synced every block.")
+        var withoutData = false
+
+        @Flag(name: .shortAndLong, help: "Confirm that no home has imported an earlier export.")
+        var yes = false
+
         @OptionGroup var password: PasswordOptions
 
         func run() throws {
             let home = NodeHome(nodeHome)
             try home.requireLocalSigner(otherwise: "to move the validator, use `signer promote`")
-            try home.checkPresent()
             let genesis = try GenesisFile.readChecked(home.genesis)
-            try home.whileStopped { try Self.markEmptiedRecord(of: home) }
-            let key = try home.exportValidator(
-                genesisHash: genesis.hash, to: file,
-                password: try password.newPassword(for: file))
+            let isDone = home.wasExported && home.exports(to: file) && home.exists(file)
+            if isDone, !yes {
+                Console.note("the validator is already in \(file); to write it again, add --yes")
+            } else {
+                try export(home, of: genesis)
+            }
             Console.write(file)
-            let others = home.consensusKeys.count > 1 ? " and its successor" : ""
-            Console.note(
-                "exported the key \(key)\(others) to \(file); \(home.path) can no longer start")
             Console.note(
                 "next: move the file to the new machine, import it, and delete it. Two nodes with "
                     + "the same key are slashed; "
                     + Shell.command(["validator", "import", file, "--node-home", "HOME"]))
+        }
+
+        private func export(_ home: NodeHome, of genesis: Genesis) throws {
+            if home.wasExported {
+                try confirmLoss(
+                    "This validator was already exported. If that file was imported, this home's "
+                        + "record is outdated and can cause double-signing. Was it never imported?",
+                    isConfirmed: yes)
+            }
+            try home.whileStopped { try Self.markEmptiedRecord(of: home) }
+            let (transfer, isMarked) = try home.exportValidator(
+                genesisHash: genesis.hash, to: file, password: try password.newPassword(for: file),
+                withData: !withoutData)
+            let others = transfer.nextSeed == nil ? "" : " and its successor"
+            Console.note(
+                "exported the key \(transfer.publicKey)\(others), "
+                    + "\(transfer.hasData ? "with" : "without") the node's data, to \(file)")
+            Console.note(
+                isMarked
+                    ? "\(home.path) can no longer start"
+                    : "warning: \(home.path) is read-only, so nothing keeps it from starting "
+                        + "later. Disable its service now, and erase it once the validator votes")
         }
 
         /// The next host would take a truncated record for proof that the key never voted.
@@ -64,10 +90,11 @@ extension ValidatorCommand {
     struct Import: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "import",
-            abstract: "Import a validator's keys from another machine.",
+            abstract: "Import a validator from another machine.",
             discussion: """
-                To minimise downtime, first create the home (`althing init`) and let the node \
-                sync. Stop the node for the import.
+                Create the home with `althing init` first. The exported data replaces the home's \
+                own, unless that already has every block on which the key voted. If the command \
+                is interrupted, repeat it.
 
                 Example:
                   althing validator import moving.key --node-home ~/v5-new
@@ -88,37 +115,68 @@ extension ValidatorCommand {
             let transfer = try ValidatorTransfer(file: file) {
                 try password.passwords(for: file)
             }
-            try home.importValidator(
-                transfer, genesisHash: genesis.hash,
-                hasSigned: {
-                    guard home.exists(home.signedVotes) else { return false }
-                    return try Self.readRecord(of: home) { record throws(StorageError) in
-                        !record.rows.isEmpty
-                    }
-                },
-                isCovered: { bytes in
-                    try Self.readRecord(of: home) { record throws(StorageError) in
-                        try record.isCovered(by: bytes)
-                    }
-                })
+            try transfer.check(genesisHash: genesis.hash)
+            let record = try Self.stored { try SigningHistory(file: transfer.record, file) }
+            let checks = NodeHome.ImportChecks {
+                try Self.stored {
+                    try !SignerRecord.history(in: home.signedVotes).hasOnlyVotes(of: record)
+                }
+            } isCovered: {
+                try Self.stored {
+                    try SignedVoteFile(
+                        path: home.signedVotes, on: SystemFiles(), createIfMissing: false
+                    )
+                    .isCovered(by: transfer.record)
+                }
+            } needsData: {
+                try needsData(home, genesis, for: record, hasData: transfer.hasData)
+            }
+            if let kept = try home.importValidator(transfer, genesisHash: genesis.hash, checks) {
+                Console.note("the home's earlier data is in \(kept), which you can delete")
+            }
             Console.write(transfer.publicKey.hex)
             let keys = transfer.publicKeys.map { "the key \($0)" }.joined(separator: " and ")
             Console.note("\(home.path) now has \(keys) and will sign when it starts")
             Console.note(
                 "if the address has changed: althing validator edit --endpoint HOST:PORT --from "
-                    + "NAME")
+                    + "NAME. If other validators move too, list their new addresses in p2p.known")
             Console.note("delete \(file): importing it again could cause double-signing")
         }
 
-        private static func readRecord(
-            of home: NodeHome,
-            _ body: (borrowing SignedVoteFile<SystemFiles>) throws(StorageError) -> Bool
+        /// Peers may lack the last blocks, as when all validators move together.
+        private func needsData(
+            _ home: NodeHome, _ genesis: Genesis, for record: SigningHistory, hasData: Bool
         ) throws -> Bool {
-            do throws(StorageError) {
-                return try body(
-                    try SignedVoteFile(
-                        path: home.signedVotes, on: SystemFiles(), createIfMissing: false))
-            } catch {
+            let folder = HomeFolder(path: home.path)
+            // A copy, because root's files in the database would keep the node from opening it.
+            let copy = try? DatabaseCopy(of: folder, leavesHomeUnchanged: true)
+            defer { withExtendedLifetime(copy) {} }
+            let blocks = copy.flatMap { try? Database(path: $0.path, createIfMissing: false) }
+                .map { BlockStore(NodeTables(database: $0)) }
+                .flatMap { $0.genesisHash == genesis.hash ? $0 : nil }
+            let last = blocks.flatMap { store in store.last.flatMap { store.header(at: $0.height) }
+            }
+            let head = (epoch: last?.epoch ?? .zero, view: last?.view ?? .zero)
+            // After a chain restart, the record's last vote can belong to the old chain.
+            let isCurrent = last?.genesisHash == genesis.hash
+            if isCurrent, let vote = record.lastVote, head >= vote { return false }
+            guard !hasData, record.lacksFinalizedBlock(after: head, in: blocks) else {
+                return hasData
+            }
+            throw CommandError(
+                "validator.blocks_missing",
+                "the key voted to finalize blocks that neither this home nor \(file) has; nothing "
+                    + "was changed",
+                hint:
+                    "run this node until it has synced, stop it and repeat the import. If no peer "
+                    + "has those blocks, export the old home again, with its data, or copy its "
+                    + "data directory here", exit: .refused)
+        }
+
+        private static func stored<Value>(_ read: () throws -> Value) throws -> Value {
+            do {
+                return try read()
+            } catch let error as StorageError {
                 throw CommandError("node.storage", "\(error)", exit: .storage)
             }
         }

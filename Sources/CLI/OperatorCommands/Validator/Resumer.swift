@@ -23,8 +23,8 @@ struct Resumer {
     let networkKey: PublicKey
     let isOnChain: (StatusJSON) -> Bool
     var isQuiet = false
-    /// The advice with which retired keys are refused; nil to resume them anyway.
-    var ifRetired: String?
+    /// How to register a new key, if the keys here have been rotated out.
+    var ifRetired = "run `validator rotate-key` after the start"
 
     func find(isConfirmed: Bool) async throws -> ResumePoint {
         let stoppedBy = Timestamp.now
@@ -55,14 +55,9 @@ struct Resumer {
         ]
         let key = needed.compactMap(\.self).first(where: keys.contains)
         guard !keys.contains(validator.publicKey) else { return key }
-        let message =
-            "the validator was rotated to the key \(validator.publicKey), which is not here"
-        if key == nil, let ifRetired {
-            throw CommandError("validator.key_retired", message, hint: ifRetired, exit: .refused)
-        }
         Console.note(
-            "warning: \(message); restore it from a newer backup, or run `validator rotate-key` "
-                + "after the start")
+            "warning: the validator was rotated to the key \(validator.publicKey), which is not "
+                + "here; restore it from a newer backup, or \(ifRetired)")
         return key
     }
 

@@ -21,6 +21,8 @@ public enum HealthCause: String, CaseIterable, Sendable {
     case keyInUse = "key_in_use"
     case endpointStale = "endpoint_stale"
     case treeUnwritable = "tree_unwritable"
+    case signerKey = "signer_key"
+    case blocksMissing = "blocks_missing"
 
     var severity: String {
         switch self {
@@ -29,7 +31,8 @@ public enum HealthCause: String, CaseIterable, Sendable {
             "warning"
         case .started, .behind, .peers, .finality, .version, .disk, .halt, .jailed,
             .clock, .keyMissing, .keyUnreadable, .networkKey, .recordLost, .validatorsUnreachable,
-            .missingVotes, .checkpointMissing, .signerDown, .jailRisk, .keyInUse, .treeUnwritable:
+            .missingVotes, .checkpointMissing, .signerDown, .jailRisk, .keyInUse, .treeUnwritable,
+            .signerKey, .blocksMissing:
             "critical"
         }
     }
@@ -82,10 +85,16 @@ public enum HealthCause: String, CaseIterable, Sendable {
                 + "clears once the validator can no longer be jailed for this epoch."
         case .keyInUse:
             "Stop every other signer or node with this key. Then stop the signer and run: althing "
-                + "signer resume --home HOME --node URL"
+                + "validator resume --node-home SIGNER-HOME --node URL"
         case .endpointStale:
             "Register a host name that resolves to all your nodes, or this node's address: althing "
                 + "validator edit --endpoint HOST:PORT --from NAME"
+        case .signerKey:
+            "On the signer's machine, check the device and restart its agent. Voting resumes "
+                + "automatically."
+        case .blocksMissing:
+            "Connect a node that has the block, or stop this node and restore the data directory "
+                + "from the validator's previous home. Keep that home until the chain resumes."
         case .treeUnwritable:
             "Free some disk space, and make the node's user the directory's owner. This clears "
                 + "with the next successful write, or after a restart."

@@ -49,7 +49,12 @@ public enum SignerReply: CanonicalCodable, Hashable, Sendable {
     /// The node is not on the signer's allow list.
     case denied
     /// `isKeyInUse` says that a node reported a vote which the signing record lacks.
-    case reported(SignerStatus, isKeyInUse: Bool, failsOver: Bool)
+    /// `keyProblem` says why a current or pending key's device cannot sign.
+    case reported(SignerStatus, isKeyInUse: Bool, failsOver: Bool, keyProblem: String? = nil)
+    /// The key's device does not sign. Unlike after a refusal, the node asks again.
+    case unavailable
+
+    public static let problemBytesMax = 1_024
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
@@ -63,6 +68,13 @@ public enum SignerReply: CanonicalCodable, Hashable, Sendable {
         case 7:
             self = .reported(
                 try reader.read(), isKeyInUse: try reader.read(), failsOver: try reader.read())
+        case 8:
+            self = .reported(
+                try reader.read(), isKeyInUse: try reader.read(), failsOver: try reader.read(),
+                keyProblem: String(
+                    decoding: try reader.readByteVector(limit: Self.problemBytesMax), as: UTF8.self)
+            )
+        case 9: self = .unavailable
         case let tag: throw .unknownTag(type: "SignerReply", tag: UInt64(tag))
         }
     }
@@ -79,8 +91,11 @@ public enum SignerReply: CanonicalCodable, Hashable, Sendable {
         case .refused: writer.write(Tag(4))
         case .fenced: writer.write(Tag(5))
         case .denied: writer.write(Tag(6))
-        case .reported(let status, let isKeyInUse, let failsOver):
-            writer.write(Tag(7), status, isKeyInUse, failsOver)
+        case .reported(let status, let isKeyInUse, let failsOver, let problem):
+            writer.write(Tag(problem == nil ? 7 : 8), status, isKeyInUse, failsOver)
+            guard let problem else { return }
+            writer.writeByteVector(Array(problem.utf8.prefix(Self.problemBytesMax)))
+        case .unavailable: writer.write(Tag(9))
         }
     }
 }

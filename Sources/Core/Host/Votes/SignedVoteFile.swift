@@ -60,8 +60,7 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
     /// Whether the bytes of another record of the same key know all that this one knows: a record
     /// may give way to a later one, and never to an earlier one.
     public func isCovered(by bytes: [UInt8]) throws(StorageError) -> Bool {
-        let records = try SigningHistory.scan(bytes, path).records
-        return content.isCovered(by: try SigningHistory(records, path))
+        content.isCovered(by: try SigningHistory(file: bytes, path))
     }
 
     /// Records a vote; it is durable after the next `sync`.
@@ -79,6 +78,12 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
     public mutating func resume(_ mark: ResumeMark) {
         content.resumed = mark
         content.loss = nil
+        rewrite()
+    }
+
+    /// Keeps the key from signing in any epoch that began before `mark`.
+    public mutating func silence(_ mark: LossMark) {
+        content.loss = mark
         rewrite()
     }
 

@@ -59,6 +59,11 @@ public struct SigningHistory: CanonicalCodable, Hashable, Sendable {
         }
     }
 
+    /// Reads the bytes of a record's file.
+    public init(file bytes: [UInt8], _ path: String) throws(StorageError) {
+        try self.init(Self.scan(bytes, path).records, path)
+    }
+
     /// Each append is synced before the next, so that a crash tears one row at most: more bytes
     /// that are no rows were damaged later, and votes are lost with them.
     static func scan(_ bytes: [UInt8], _ path: String) throws(StorageError) -> LogScan {
@@ -92,6 +97,19 @@ public struct SigningHistory: CanonicalCodable, Hashable, Sendable {
         votes(in: instance).map { ($0.epoch, $0.view) }.max { $0 < $1 }
     }
 
+    /// Whether the key voted to finalize a block that a node neither has nor has passed.
+    ///
+    /// - Parameter head: the epoch and view that the node's finalized blocks reach.
+    public func lacksFinalizedBlock<Disk>(
+        after head: (epoch: Epoch, view: View), in blocks: BlockStore<Disk>?
+    ) -> Bool {
+        votes(in: nil).contains { vote in
+            guard case .finalize(let candidate) = vote.statement, (vote.epoch, vote.view) > head
+            else { return false }
+            return blocks?.hasBlock(candidate.blockHash) != true
+        }
+    }
+
     /// Whether the record has signed or pruned a view of an instance, or a later view.
     public func reaches(_ view: View, in instance: Digest) -> Bool {
         marks.contains { $0.instance == instance && $0.view >= view }
@@ -101,6 +119,11 @@ public struct SigningHistory: CanonicalCodable, Hashable, Sendable {
     func votes(in instance: Digest?) -> [Vote] {
         let instance = instance ?? rows.last?.instance
         return rows.filter { $0.instance == instance }.map(\.vote)
+    }
+
+    /// Whether another record has each of this one's votes.
+    public func hasOnlyVotes(of other: SigningHistory) -> Bool {
+        Set(other.rows).isSuperset(of: rows)
     }
 
     func isCovered(by other: SigningHistory) -> Bool {

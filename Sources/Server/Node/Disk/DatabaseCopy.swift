@@ -19,8 +19,18 @@ public final class DatabaseCopy {
     /// The copy's own directory.
     public var path: String { folder + "/db" }
 
-    public init(of home: HomeFolder) throws(StorageError) {
+    /// - Parameter leavesHomeUnchanged: only while no node runs. It is implied on a read-only disk.
+    public init(of home: HomeFolder, leavesHomeUnchanged: Bool = false) throws(StorageError) {
         guard FileSystem.exists(home.database) else { throw .missing(path: home.database) }
+        guard !leavesHomeUnchanged, access(home.data, W_OK) == 0 else {
+            folder = "\(NSTemporaryDirectory())/althing-\(Self.prefix)\(UUID().uuidString)"
+            try FileSystem.makeDirectory(folder)
+            lock = try FileSystem.lock(folder)
+            let stopped = leavesHomeUnchanged ? nil : try FileSystem.lock(home.data)
+            try mirror(home.database)
+            _ = consume stopped
+            return
+        }
         folder = "\(home.data)/\(Self.prefix)\(UUID().uuidString.prefix(8))"
         try FileSystem.makeDirectory(folder)
         lock = try FileSystem.lock(folder)
@@ -43,6 +53,36 @@ public final class DatabaseCopy {
 
     deinit {
         try? FileManager.default.removeItem(atPath: folder)
+    }
+
+    /// Tables never change, so links stand in for them.
+    private func mirror(_ database: String) throws(StorageError) {
+        let files = FileManager.default
+        try FileSystem.makeDirectory(path)
+        for name in try SystemFiles().names(in: database) where name != Database.treeDirectory {
+            let (source, target) = ("\(database)/\(name)", "\(path)/\(name)")
+            do {
+                if name.hasSuffix(".sst") || name.hasSuffix(".blob") {
+                    try files.createSymbolicLink(atPath: target, withDestinationPath: source)
+                } else {
+                    try files.copyItem(atPath: source, toPath: target)
+                    chmod(target, 0o600)
+                }
+            } catch {
+                throw .io(path: source, detail: error.localizedDescription)
+            }
+        }
+    }
+
+    /// Keeps the copy under another name, independent of the home.
+    public func move(to target: String) throws {
+        let files = FileManager.default
+        try files.moveItem(atPath: path, toPath: target)
+        for file in try files.contentsOfDirectory(atPath: target).map({ "\(target)/\($0)" }) {
+            guard let source = try? files.destinationOfSymbolicLink(atPath: file) else { continue }
+            try files.removeItem(atPath: file)
+            try files.copyItem(atPath: source, toPath: file)
+        }
     }
 
     /// Makes the copies that are wanted, and removes those whose commands were killed: they would

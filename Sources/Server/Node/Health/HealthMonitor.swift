@@ -35,6 +35,7 @@ final class HealthMonitor: Sendable {
         self.identity = identity
         self.parts = parts
         self.trust = trust
+        parts.metrics.update { $0.isHistoryVerified = trust.isVouched }
     }
 
     var current: HealthJSON {
@@ -77,6 +78,9 @@ final class HealthMonitor: Sendable {
                     "The chain has a vote that is not in the signer's record: another host uses "
                         + "the key, or the signer runs on an old copy of its directory."))
         }
+        if let problem = parts.signing.remote?.connection.keyProblem {
+            problems.append(.init(.signerKey, "The remote signer's HSM has failed: \(problem)."))
+        }
         if let problem = parts.signing.keys?.problem {
             problems.append(.init(.keyUnreadable, "Cannot load a consensus key: \(problem)."))
         }
@@ -115,16 +119,26 @@ final class HealthMonitor: Sendable {
                     .treeUnwritable,
                     "Memory use grows, because the tree files cannot be written to \(failure)."))
         }
-        let lead = parts.network.clockLead
-        if lead.magnitude > Limits.clockDriftMillisecondsMax {
-            let direction = lead < 0 ? "behind" : "ahead of"
-            problems.append(
-                .init(.clock, "The clock is \(lead.magnitude) ms \(direction) its peers."))
-        }
+        // Each explains a stall better than a list of the validators that seem to be offline.
+        let isStalled = problems.has(.finality) && !problems.has(.halt)
+        let causes = [parts.clockProblem, isStalled ? missingBlock : nil].compactMap(\.self)
+        problems.insert(contentsOf: causes, at: isStalled ? 0 : problems.count)
         if let height = parts.machinery.haltHeight {
             problems.append(.init(.haltHeight, "The node will stop after block \(height)."))
         }
         return problems
+    }
+
+    private var missingBlock: HealthJSON.Issue? {
+        let current = parts.view.current
+        let isMissing = parts.signing.history?.lacksFinalizedBlock(
+            after: (current.instance.epoch, current.instance.lastView(at: current.head)),
+            in: parts.blocks)
+        guard isMissing == true else { return nil }
+        return .init(
+            .blocksMissing,
+            "This validator voted to finalize a block after block \(current.head.height), which "
+                + "the node lacks and no peer has supplied.")
     }
 
     /// Refreshes the survey and writes the log, once a second until the node stops.
@@ -137,6 +151,7 @@ final class HealthMonitor: Sendable {
                 let isSynced = !status.isSyncing && status.lag <= NodeStatus.lagMax
                 parts.signing.keys?.reload()
                 trust.update(parts, isSynced: isSynced)
+                parts.metrics.update { [trust] in $0.isHistoryVerified = trust.isVouched }
                 let next = Survey(
                     absence: await node.absence(after: status),
                     upgrades: upgrades.pending(over: state, parts.epochs.software),

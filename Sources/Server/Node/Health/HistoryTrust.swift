@@ -15,14 +15,17 @@ struct HistoryTrust: Sendable {
     private let checkpoint: Checkpoint?
     private let trustingPeriod: UInt64?
     private let file: SavedCheckpoint
-    /// Holds `cutoff`, so that a restart does not clear the warning.
+    /// Holds `gap.since`, so that a restart does not clear the warning.
     private let markerPath: String
-    /// The history is unverified until it passes a checkpoint that is no older than this.
-    private var cutoff: Timestamp?
+    /// The time of the old state. The history after it is unverified until it passes a checkpoint
+    /// that is no older than `cutoff`.
+    private var gap: (since: Timestamp, cutoff: Timestamp)?
     /// This validator's seat in the old state, and the next heights of that epoch.
     private var seated: (index: UInt16, heights: ClosedRange<UInt64>)?
     private var saved: Checkpoint?
     private(set) var isUnverified = false
+
+    var isVouched: Bool { gap == nil }
 
     init(
         _ home: HomeFolder, _ genesis: Genesis, _ settings: DiskSettings, _ signing: OpenedSigning,
@@ -36,12 +39,11 @@ struct HistoryTrust: Sendable {
             unbonding: view.rules.parameters.unbonding, atMost: settings.trustingMillisecondsMax)
         markerPath = HomeEntry.unverified.path(in: home.path)
         guard let oldest = trustingPeriod.map(clock.now().lowered) else { return }
-        guard view.head.timestamp < oldest else {
-            cutoff = try? SystemFiles().read(markerPath).map { try Timestamp(decoding: $0) }
-            return
-        }
-        cutoff = oldest
-        try? SystemFiles().store(oldest.encoded(), at: markerPath)
+        let marked = try? SystemFiles().read(markerPath).map { try Timestamp(decoding: $0) }
+        let since = min(marked ?? view.head.timestamp, view.head.timestamp)
+        if marked != nil || since < oldest { gap = (since, oldest) }
+        guard view.head.timestamp < oldest else { return }
+        try? SystemFiles().store(since.encoded(), at: markerPath)
         let keys = signing.keys?.publicKeys ?? []
         let next = view.head.height.value + 1
         seated = keys.compactMap { view.instance.validators.index(of: $0) }.first.map {
@@ -52,13 +54,18 @@ struct HistoryTrust: Sendable {
     /// Saves each new checkpoint of a verified history.
     mutating func update(_ parts: AccessParts, isSynced: Bool) {
         let current = parts.view.current
-        guard trustingPeriod != nil, anchor.awaited(in: current.instance) == nil else { return }
-        if let cutoff, vouchedTime(parts) ?? Timestamp(0) >= cutoff {
-            self.cutoff = nil
-            try? SystemFiles().remove(markerPath)
+        guard let trustingPeriod, anchor.awaited(in: current.instance) == nil else { return }
+        if let gap {
+            let (now, oldest) = (parts.now, parts.now.lowered(by: trustingPeriod))
+            // A fast clock made the state look old. A slow one must not make it look recent.
+            let isRecent = gap.since >= oldest && current.head.timestamp <= now
+            if isRecent || vouchedTime(parts) ?? Timestamp(0) >= min(gap.cutoff, oldest) {
+                self.gap = nil
+                try? SystemFiles().remove(markerPath)
+            }
         }
         if current.head.height.value > seated?.heights.upperBound ?? 0 { seated = nil }
-        isUnverified = cutoff != nil
+        isUnverified = gap != nil
         guard !isUnverified, isSynced, let latest = current.instance.checkpoint, latest != saved
         else { return }
         saved = latest

@@ -62,7 +62,7 @@ extension AccessParts {
                 .init(head.height.value)),
             .gauge(
                 "consensus_finality_age_seconds", "Age of the latest finalized block, in seconds.",
-                .init(finalityAge(of: head) / 1_000)),
+                .init(finalityAge / 1_000)),
             .flag(
                 "consensus_block_syncing", "1 while the node is catching up.",
                 values.isSyncing),

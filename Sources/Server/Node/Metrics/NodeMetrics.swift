@@ -21,6 +21,9 @@ final class NodeMetrics: Sendable {
         var isSyncing = false
         var isWatching = false
         var beginsAt: Timestamp?
+        var clockStep: UInt64 = 0
+        /// Whether a recent checkpoint, or the node's own vote, vouches for its history.
+        var isHistoryVerified = false
         var isStarted = false
         var networkHeight = Height.genesis
         /// Who votes in a view that has lasted long; nil while views follow one another.

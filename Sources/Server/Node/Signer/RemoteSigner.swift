@@ -19,6 +19,8 @@ actor RemoteSigner {
     private static let outageMillisecondsMax: UInt64 = 8_000
     private static let heartbeatMilliseconds: UInt64 = 500
     private static let retryMilliseconds: UInt64 = 100
+    /// While a key's device is down, the chain leaves all but the latest votes behind.
+    private static let waitingMax = 16
 
     private let thread = DedicatedThread(name: "althing.signer")
     nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
@@ -32,6 +34,8 @@ actor RemoteSigner {
     nonisolated let report = Mutex((value: NodeReport(), isObserving: false))
     private var waiting: [RemoteVote] = []
     private var nextHeartbeat = Instant.zero
+    /// When to ask again for a vote whose key was unavailable.
+    private var nextAttempt = Instant.zero
 
     init(_ connection: SignerConnection, session: Digest?) {
         self.connection = connection
@@ -48,7 +52,9 @@ actor RemoteSigner {
             waiting += batch
             if try heartbeat(), try signNext(loop, metrics, signatures) {
                 lastReply = MonotonicClock.now()
-                wake = waiting.isEmpty ? nextHeartbeat : lastReply
+                wake =
+                    waiting.isEmpty
+                    ? nextHeartbeat : min(nextHeartbeat, max(lastReply, nextAttempt))
                 continue
             }
             let now = MonotonicClock.now()
@@ -83,10 +89,19 @@ actor RemoteSigner {
     ) throws(RoleChange) -> Bool {
         guard let session, let vote = waiting.first else { return true }
         let start = MonotonicClock.now()
+        guard start >= nextAttempt else { return true }
         guard let reply = try? connection.send(.sign(session: session, vote.request)) else {
             return false
         }
         guard reply != .fenced else { throw .fenced }
+        guard reply != .unavailable else {
+            for old in waiting.dropLast(Self.waitingMax) {
+                loop.send(.replica(old.outcome(of: reply, signatures: signatures)))
+            }
+            waiting = waiting.suffix(Self.waitingMax)
+            nextAttempt = MonotonicClock.now().advanced(byMilliseconds: Self.heartbeatMilliseconds)
+            return true
+        }
         let time = MonotonicClock.now().nanoseconds - start.nanoseconds
         loop.send(.replica(vote.outcome(of: reply, signatures: signatures)))
         metrics.update { $0.signerRequests.add(microseconds: Int64(time / 1_000)) }

@@ -21,6 +21,7 @@ public final class SignerConnection: Sendable {
         var failure: Failure?
         var isKeyInUse = false
         var failsOver = false
+        var keyProblem: String?
         /// When the signer found every reported vote in its record, without interruption.
         var checked: ClosedRange<Instant>?
     }
@@ -48,6 +49,9 @@ public final class SignerConnection: Sendable {
 
     var failsOver: Bool { last.withLock { $0.failsOver } }
 
+    /// Why the signer's HSM cannot sign with a current or pending key.
+    var keyProblem: String? { last.withLock { $0.failure == nil ? $0.keyProblem : nil } }
+
     /// For how long the continuous duplicate-key check has been passing.
     var checkedMilliseconds: UInt64 {
         last.withLock { Self.current($0.checked) }.map {
@@ -69,11 +73,12 @@ public final class SignerConnection: Sendable {
     {
         let now = MonotonicClock.now()
         let reply = try send(.report(session: session, report))
-        guard case .reported(let status, let isKeyInUse, let failsOver) = reply else {
+        guard case .reported(let status, let isKeyInUse, let failsOver, let problem) = reply else {
             return reply
         }
         last.withLock { last in
             (last.status, last.isKeyInUse, last.failsOver) = (status, isKeyInUse, failsOver)
+            last.keyProblem = problem
             let since = Self.current(last.checked)?.lowerBound ?? now
             last.checked = isObserving && !isKeyInUse ? since...now : nil
         }
@@ -131,16 +136,15 @@ public final class SignerConnection: Sendable {
     }
 
     /// The signer's end of the link: answers one request at a time until the task is cancelled.
-    /// Without a reply, it drops the connection.
     public static func serve(
         at endpoint: NodeConfiguration.Endpoint, chain: ChainID, key: consuming SigningKey,
         logger: Logger, onListening: (_ port: Int) -> Void,
-        respond: @escaping @Sendable (SignerRequest, _ client: PublicKey) -> SignerReply?
+        respond: @escaping @Sendable (SignerRequest, _ client: PublicKey) -> SignerReply
     ) async throws {
         let server = RequestServer(key: key, service: service(of: chain)) { bytes, client in
             let request = try? SignerRequest(decoding: bytes)
-            let reply = if let request { respond(request, client) } else { SignerReply?(.denied) }
-            return reply.map { ($0.encoded(), $0 != .denied) }
+            let reply = if let request { respond(request, client) } else { SignerReply.denied }
+            return (reply.encoded(), reply != .denied)
         }
         try await server.run(
             host: endpoint.host, port: endpoint.port, logger: logger, onListening: onListening)

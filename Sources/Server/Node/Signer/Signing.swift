@@ -11,8 +11,7 @@ import Storage
 /// How a node signs votes.
 public enum Signing: Sendable {
     case none
-    /// With `isRecordLost`, the operator confirms that nothing else uses the keys.
-    case local(ConsensusKeys, isRecordLost: Bool = false)
+    case local(ConsensusKeys)
     /// The unused `localKeys` reveal a signer that lacks the keys of this home's validator.
     case remote(SignerConnection, localKeys: [PublicKey] = [])
 }
@@ -32,11 +31,11 @@ struct OpenedSigning: Sendable {
     /// Whether the only validator takes its own data for the end of the chain.
     private(set) var discardsLaterBlocks = false
 
-    /// Locks the signer directory apart from the data: with an empty directory in place of the data
-    /// in use, two processes would each know half of what the key has signed.
-    static func lock(_ signing: Signing, in home: HomeFolder) throws(NodeError) -> FileLock? {
-        if case .none = signing { return nil }
+    /// Locks the signer directory, on a follower too, before the data: if that was moved aside, a
+    /// second process would create a database into which the first one then writes.
+    static func lock(_ home: HomeFolder) throws(NodeError) -> FileLock {
         do {
+            try FileSystem.makeDirectory(home.signer)
             return try FileSystem.lock(home.signer)
         } catch {
             throw .storage(error)
@@ -46,7 +45,7 @@ struct OpenedSigning: Sendable {
     /// - Parameter local: receives the signer of local keys.
     init(
         _ signing: Signing, in home: HomeFolder,
-        _ chain: borrowing OpenedChain<SystemFiles, NodeTables>, at now: Timestamp,
+        _ chain: borrowing OpenedChain<SystemFiles, NodeTables>,
         local: inout VoteSigner<SystemFiles>?
     ) throws(NodeError) {
         switch signing {
@@ -54,17 +53,16 @@ struct OpenedSigning: Sendable {
         case .remote(let connection, let localKeys):
             unusedKeys = localKeys
             remote = RemoteSigner(connection, session: try openSession(connection))
-        case .local(let keys, let isLost):
+        case .local(let keys):
             keys.begin(chain.instance)
             let key = keys.key(in: chain.instance.id)
-            let missing = chain.missingRecord(isLost: isLost, of: key, at: now)
-            let signer = try Self.open(home.signedVotes, keys, missing)
+            let signer = try Self.open(home.signedVotes, keys)
             if let key, signer.history.isEmpty, chain.hasVote(by: key) {
                 throw .signerRecordDamaged(
                     .corrupt(path: home.signedVotes, detail: "it is empty, but the key has voted"))
             }
             if let mark = signer.history.resumption, signer.history.lastVote == nil {
-                // Unlike `validator resume`, this mark covers one view. It survives a restart.
+                // Only a resumption from the node's own data covers a single view.
                 discardsLaterBlocks = mark.epoch == chain.instance.epoch && mark.first == mark.last
             }
             (self.keys, history) = (keys, signer.history)
@@ -100,11 +98,10 @@ struct OpenedSigning: Sendable {
     }
 
     private static func open(
-        _ path: String, _ keys: ConsensusKeys, _ missing: VoteSigner<SystemFiles>.MissingRecord
+        _ path: String, _ keys: ConsensusKeys
     ) throws(NodeError) -> VoteSigner<SystemFiles> {
         do {
-            return try VoteSigner(
-                keys: OwnKeys(keys), record: path, on: SystemFiles(), missing: missing)
+            return try VoteSigner(keys: OwnKeys(keys), record: path, on: SystemFiles())
         } catch .missing(let path) {
             throw .signerRecordMissing(path: path)
         } catch .corruptLog(let path, let offset, let detail) {

@@ -1,4 +1,5 @@
 import Chain
+import Consensus
 import Ledger
 import Storage
 import Synchronization
@@ -11,6 +12,8 @@ final class StateView: Sendable {
         let rules: Rules
         /// The epoch that the next block belongs to.
         let instance: Instance
+        /// When the node committed the head, or started.
+        var since = MonotonicClock.now()
     }
 
     private let state: Mutex<Published>
@@ -35,7 +38,7 @@ final class StateView: Sendable {
         state.withLock { state in
             state = Published(
                 head: state.head, snapshot: state.snapshot, rules: state.rules,
-                instance: instance)
+                instance: instance, since: state.since)
         }
         boundary.yield(current.snapshot)
     }

@@ -231,6 +231,13 @@ enum AlertRules {
                   description: >-
                     Check that the signer is running and reachable, and that
                     `althing signer status --home HOME` lists this node.
+              - alert: AlthingSignerKeyUnavailable
+                expr: althing_health_problem{cause="signer_key"} == 1
+                for: 30s
+                labels: {severity: critical}
+                annotations:
+                  summary: The signer of {{ $labels.instance }} cannot use a key in its HSM.
+                  description: Check the device, and restart its agent.
               - alert: AlthingSignerRefuses
                 expr: >-
                   increase(althing_consensus_refused_votes_total[10m]) > 0
@@ -294,14 +301,12 @@ enum AlertRules {
                   description: >-
                     Check `p2p.peers` and the firewall. `althing node peers` lists its connections.
               - alert: AlthingClockWrong
-                expr: >-
-                  abs(althing_p2p_clock_offset_seconds)
-                  and ignoring (cause) althing_health_problem{cause="clock"} == 1
+                expr: althing_health_problem{cause="clock"} == 1
                 for: 1m
                 labels: {severity: critical}
                 annotations:
-                  summary: The clock of {{ $labels.instance }} is {{ $value }} seconds off.
-                  description: Check time synchronization with `timedatectl` or `chronyc tracking`.
+                  summary: The clock of {{ $labels.instance }} or the chain's time is wrong.
+                  description: Run `althing doctor` before you restart the node.
               - alert: AlthingDiskAlmostFull
                 expr: althing_node_disk_free_bytes < 2e9 or althing_signer_disk_free_bytes < 1e9
                 for: 1m
