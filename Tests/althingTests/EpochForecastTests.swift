@@ -34,4 +34,14 @@ import Testing
         #expect(EpochForecast.blockTime(over: epochs, .standard) == expected)
         #expect(EpochForecast.blockTime(over: [epochs[0]], .standard) == 5_000)
     }
+
+    @Test func `an outage counts as a quiet epoch`() {
+        let old = EpochRecord(after: .genesis, length: 3_600)
+        let new = EpochRecord(after: old.last, length: 3_600)
+        let epochs = [
+            EpochJSON(.zero, old, endTime: Timestamp(1_000)),
+            EpochJSON(Epoch(1), new, endTime: Timestamp(3 * Milliseconds.day)),
+        ]
+        #expect(EpochForecast.blockTime(over: epochs, .standard) == 5_000)
+    }
 }

@@ -56,6 +56,9 @@ struct EpochForecast {
         else { return quiet }
         let blocks = new.lastHeight.lowered(by: old.lastHeight.value).value
         guard blocks >= max(1, parameters.epochLength) else { return quiet }
-        return max(parameters.blockInterval, end.lowered(by: start.value).value / blocks)
+        let average = end.lowered(by: start.value).value / blocks
+        // A slower average comes from an outage, which says nothing about the coming weeks.
+        let slowest = max(quiet, Parameters.standard.idleInterval)
+        return min(max(parameters.blockInterval, average), slowest)
     }
 }
