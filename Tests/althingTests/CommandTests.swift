@@ -46,6 +46,7 @@ import Testing
     @Test(arguments: [
         ("stop", "SIGTERM"), ("node stop", "SIGTERM"), ("validator stop", "SIGTERM"),
         ("signer stop", "stop althing-signer"), ("node logs", "journalctl"),
+        ("node stop", "althing devnet down"), ("node logs", "althing devnet logs"),
     ])
     func `a job without a command gets advice`(typed: String, advice: String) {
         let words = typed.split(separator: " ").map(String.init)

@@ -81,10 +81,10 @@ package enum Suggestion {
 
     /// Jobs that have no command.
     private static let advice = [
-        "stop": stopping("althing") + "; to stop a devnet, run `althing devnet down`",
-        "node stop": stopping("althing"), "validator stop": stopping("althing"),
+        "stop": stoppingNode, "node stop": stoppingNode, "validator stop": stoppingNode,
         "signer stop": stopping("althing-signer"),
-        "node logs": "a node logs to standard error; for the service, run `journalctl -u althing`",
+        "node logs": "a node logs to standard error; for the service, run `journalctl -u althing`"
+            + ", and for a devnet, `althing devnet logs`",
         "tx bank": unprefixed, "tx send": unprefixed,
         "gov propose pause-contract": "pause all contracts with `gov propose pause contracts`",
         "committee dissolve":
@@ -93,6 +93,9 @@ package enum Suggestion {
     ]
 
     private static let unprefixed = "transaction commands, such as `send`, have no `tx` prefix"
+
+    private static let stoppingNode =
+        stopping("althing") + "; to stop a devnet, run `althing devnet down`"
 
     private static func stopping(_ service: String) -> String {
         "to stop the process, press Ctrl-C, send it SIGTERM or run `systemctl stop \(service)`"
