@@ -54,8 +54,8 @@ public struct FullScreen: ~Copyable {
     private var size = Size(columns: 0, rows: 0)
     private var isEntered = false
 
-    /// Whether there is a person's terminal on both sides of the program.
-    public static var isThere: Bool { Console.isOutputTerminal && Console.isInputTerminal }
+    /// Whether both input and output are a terminal that can move its cursor.
+    public static var isThere: Bool { Console.canMoveCursor && Console.isInputTerminal }
 
     public init() {
         hasColour = Console.allowsColour
@@ -150,6 +150,10 @@ extension String {
 }
 
 extension Console {
+    static var canMoveCursor: Bool {
+        isOutputTerminal && ProcessInfo.processInfo.environment["TERM"] != "dumb"
+    }
+
     /// Writes to the terminal what is no line of a result.
     static func control(_ text: String) {
         guard writeAll(text, to: STDOUT_FILENO) == 0 else { return }

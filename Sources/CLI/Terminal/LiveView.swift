@@ -7,9 +7,7 @@ public struct LiveView {
 
     /// Nil unless the output is for people, on a terminal that can move its cursor.
     public init?(_ output: OutputOptions) {
-        guard output.format == .table, !output.quiet, Console.isOutputTerminal,
-            ProcessInfo.processInfo.environment["TERM"] != "dumb"
-        else { return nil }
+        guard output.format == .table, !output.quiet, Console.canMoveCursor else { return nil }
         isVerbose = output.verbose
     }
 
