@@ -195,6 +195,18 @@ import Testing
         #expect(error?.code == "genesis.account_exists")
     }
 
+    @Test func `a value outside its range is refused, but not a conflict between values`() throws {
+        let folder = try draft()
+        let before = try GenesisFile.read(folder.genesis).hash
+        let error = folder.error(
+            "set", "treasury=1alt", "staking.maxValidators=101", "--genesis", folder.genesis)
+        #expect(error?.code == "parameter.value")
+        #expect(try GenesisFile.read(folder.genesis).hash == before)
+        try folder.run(
+            "set", "staking.minValidators=5", "staking.maxValidators=4", "--genesis",
+            folder.genesis, "-q")
+    }
+
     @Test func `an unknown parameter gets the nearest name`() throws {
         let folder = try draft()
         let error = folder.error(

@@ -104,7 +104,7 @@ extension GenesisCommand {
             if amount != .zero {
                 genesis.treasury = [AssetBalance(amount: amount)]
             }
-            for change in set { try genesis.set(change) }
+            try genesis.set(withinRanges: set)
             return genesis
         }
 
@@ -358,13 +358,27 @@ extension GenesisCommand {
             let lock = FileLock.editing(options.genesis)
             defer { lock.release() }
             var genesis = try options.read()
-            for change in changes { try genesis.set(change) }
+            try genesis.set(withinRanges: changes)
             try options.write(genesis, changes.joined(separator: "\n"))
         }
     }
 }
 
 extension Genesis {
+    /// Rules between parameters are left to `genesis check`, because a draft may meet them only
+    /// after further commands.
+    mutating func set(withinRanges changes: [String]) throws {
+        for change in changes { try set(change) }
+        let problems = parameters.validate(supply: nil, revision, decimals: nativeAsset.decimals)
+        for problem in problems {
+            guard case .bounds = problem.rule,
+                changes.contains(where: { $0.hasPrefix(problem.parameter + "=") })
+            else { continue }
+            throw CommandError(
+                "parameter.value", problem.description, hint: "nothing was changed", exit: .usage)
+        }
+    }
+
     /// Changes a parameter, the time or the treasury by NAME=VALUE.
     public mutating func set(_ change: String) throws {
         let parts = change.split(separator: "=", maxSplits: 1).map(String.init)
