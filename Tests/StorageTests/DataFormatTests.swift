@@ -68,6 +68,20 @@ import Testing
         #expect(try Migration.open(chain.path).recordedFormat == format)
     }
 
+    @Test func `an activation does not lower the format`() throws {
+        let chain = try LegacyChain()
+        let tables = NodeTables(database: try Migration.open(chain.path))
+        let batch = WriteBatch(tables.database)
+        batch.put(format: .protocolSix)
+        tables.database.write(batch, sync: true)
+        let state = try #require(tables.state())
+        let active = ProtocolVersion(number: 2, hash: Revision.five.version, since: Epoch(1))
+        let write = StateWrite(key: DataFormat.versionKey, value: active.encoded())
+        tables.commit(
+            StateTree.apply([write], version: state.height.value + 1, over: state), with: [])
+        #expect(tables.database.recordedFormat == 7)
+    }
+
     @Test(arguments: UInt32(1)...4)
     func `plain opening reads a legacy database and leaves it unchanged`(format: UInt32) throws {
         let chain = try LegacyChain(format: format)

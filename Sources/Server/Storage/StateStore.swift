@@ -103,7 +103,11 @@ public final class StateStore: Sendable {
         }
         for write in run.newest {
             batch.set(write.key, to: write.value)
-            if let format = DataFormat(requiredBy: write) { batch.put(format: format) }
+            guard let format = DataFormat(requiredBy: write) else { continue }
+            // Only the first state may lower the format: it shows what a new database needs.
+            if before == nil || format.rawValue > (database.recordedFormat ?? 0) {
+                batch.put(format: format)
+            }
         }
         for changes in versions {
             tree.apply(changes)
