@@ -7,15 +7,21 @@ import Testing
 
 @Suite struct AbsenceNoticeTests {
     /// As a chain knows it whose last block came at this second.
-    private static func notice(_ reason: JailReason, at second: UInt64) -> AbsenceNotice {
+    private static func notice(
+        _ reason: JailReason, at second: UInt64, since: Timestamp? = Timestamp(20_000)
+    ) -> AbsenceNotice {
         let status = NodeStatus(
             version: "1", nodeID: "ab", isStarted: true, isSyncing: false,
             networkHeight: Height(1), height: Height(1), hash: Digest(.block, []),
             timestamp: Timestamp(second * 1_000), view: .zero, epoch: .zero, finalizedView: .zero,
             peerCount: 0, mempoolCount: 0, mempoolByteCount: 0, stood: 1_000)
         return AbsenceNotice(
-            Jail(reason: reason, until: Timestamp(60_000)), since: Timestamp(20_000),
+            Jail(reason: reason, until: Timestamp(60_000)), since: since,
             DeadlineDates(after: status))
+    }
+
+    @Test func `a jail without an offence comes from a restart`() {
+        #expect(Self.notice(.downtime, at: 60, since: nil).message == "jailed by a chain restart")
     }
 
     @Test func `a jail is told with its dates, and unjail once its time is over`() {

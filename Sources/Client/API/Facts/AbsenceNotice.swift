@@ -73,8 +73,11 @@ public struct AbsenceNotice: Hashable, Sendable {
                     + "validator unjail"
             }
         let isOver = dates.isPast(jail.until)
+        // A restart jails with the reason `downtime`, but records no offence.
+        let isExcluded = jail.reason == .downtime && since == nil
+        let cause = isExcluded ? "by a chain restart" : "for \(jail.reason.name)"
         self.init(
-            reason: .jailed, message: "jailed for \(jail.reason.name)" + start,
+            reason: .jailed, message: "jailed \(cause)\(start)",
             advice: (isOver ? "now " : "from \(TimeText.print(dates.date(of: jail.until))), ")
                 + command,
             isActionable: isOver)
