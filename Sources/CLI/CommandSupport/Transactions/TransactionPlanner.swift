@@ -173,7 +173,8 @@ package struct TransactionPlanner {
             plan = full
         } else {
             plan = try await priced(plan, gas: needed, offer)
-            plan.lacksSpareGas = needed < wanted
+            let usual = GasTrial.limit(simulated: simulation.gasUsed.value, of: transaction.actions)
+            plan.lacksSpareGas = needed < min(usual, chain.parameters.blockGasLimit)
         }
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
         return plan

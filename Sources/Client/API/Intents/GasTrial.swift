@@ -82,11 +82,15 @@ public struct GasTrial: Sendable {
         return gas.addingClamping(gas / 4).addingClamping(varies ? spare : 0)
     }
 
-    /// Like `limit(simulated:of:signatures:)`, but no more than a block has.
+    /// Like `limit(simulated:of:signatures:)`, but no more than a block has. If a higher limit
+    /// was too expensive, spare gas ends at the current one, which the payer can afford.
     package func finalLimit(simulated used: UInt64, of actions: [Action], signatures: UInt64 = 1)
         -> UInt64
     {
-        min(GasTrial.limit(simulated: used, of: actions, signatures: signatures), most)
+        let needed = GasTrial.limit(simulated: used, signatures: signatures)
+        let wanted = GasTrial.limit(simulated: used, of: actions, signatures: signatures)
+        let isShortOfFunds = open.upperBound < limits.count
+        return min(wanted, isShortOfFunds ? max(needed, limit) : wanted, most)
     }
 
     /// What others do meanwhile can lead a contract another way. This is twice what a new entry

@@ -34,7 +34,7 @@ export const simulate = ({ node }, transaction) =>
  * Searches for a gas limit that suffices and that the account can pay for, because a dry run sets
  * its whole fee aside before the actions.
  * @type {(blockLimit: number, dryRun: (limit: number) => Promise<Simulation>) =>
- *   Promise<{limit: number, simulation: Simulation}>}
+ *   Promise<{limit: number, simulation: Simulation, shortage?: Simulation}>}
  */
 async function searchLimit(blockLimit, dryRun) {
   const first = Math.min(blockLimit, FIRST_LIMIT);
@@ -47,7 +47,7 @@ async function searchLimit(blockLimit, dryRun) {
     const simulation = await dryRun(limits[index]);
     if (SHORT_OF_FUNDS.includes(simulation.code)) [high, shortage] = [index, simulation];
     else if (SHORT_OF_GAS.includes(simulation.code)) low = index + 1;
-    else return { limit: limits[index], simulation };
+    else return { limit: limits[index], simulation, shortage };
     // If a higher limit was too expensive, it is funds that the account lacks.
     if (low >= high) return { limit: limits[index], simulation: shortage ?? simulation };
   }
@@ -62,7 +62,7 @@ async function searchLimit(blockLimit, dryRun) {
 export async function estimate(client, draft) {
   const floor = /** @type {Ratio} */ (client.chain.parameter('fees.priceFloor'));
   const blockLimit = Number(client.chain.parameter('block.gasLimit')) || FIRST_LIMIT;
-  const { limit, simulation } = await searchLimit(blockLimit, (gasLimit) =>
+  const { limit, simulation, shortage } = await searchLimit(blockLimit, (gasLimit) =>
     simulate(client, { ...draft, gasLimit, maxFee: atPrice(gasLimit, floor) }),
   );
   const { code, error, gasUsed, pool, congestion } = simulation;
@@ -75,7 +75,10 @@ export async function estimate(client, draft) {
       'Use another node.',
     );
   const spare = draft.actions.some(hasTrait('hasVaryingGas')) ? SPARE_GAS : 0;
-  const gasLimit = Math.min(plusQuarter(Number(gasUsed) + SIGNATURE_GAS) + spare, blockLimit);
+  const needed = plusQuarter(Number(gasUsed) + SIGNATURE_GAS);
+  // If a higher limit was too expensive, spare gas ends at the one that the payer can afford.
+  const affordable = shortage ? Math.max(needed, limit) : Infinity;
+  const gasLimit = Math.min(needed + spare, affordable, blockLimit);
   const admission = pool?.leastFee ? { numerator: pool.leastFee, denominator: limit } : undefined;
   const { maxFee, isFeeCapped } = automaticFee(gasLimit, floor, { admission, congestion });
   return { transaction: { ...draft, gasLimit, maxFee }, simulation, isFeeCapped };
