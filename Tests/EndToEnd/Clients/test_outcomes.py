@@ -365,10 +365,14 @@ class ProvenOutcomes(ProxyTestCase):
         wait_for("the stall", lambda: chain.get("status")["standstill"])
         pending = "--from alice --yes --wait pool"
         chain.output(f"send bob 1alt --fee 0.0001alt {pending}")
+        refused = chain.attempt(f"account revoke --all --fee 0.00008alt {pending}").stderr
+        self.assertIn("error[tx.sequence_taken]: --fee is too low to replace", refused)
+        self.assertNotIn("replaces ", refused)
         # The amount covers spare gas at the minimum price, but not at a replacement's.
         for options in ("--fee 0.0002alt --dry-run", "--fee-limit 0.0002alt"):
             revoked = chain.attempt(f"account revoke --all {options} {pending}", check=True)
             self.assertIn("no spare gas", revoked.stderr)
+            self.assertRegex(revoked.stderr, "replaces +the pending transaction")
         chain.output("devnet start 3 4")
         wait_for("the revocation", lambda: not chain.run("account show alice")["sessions"])
 

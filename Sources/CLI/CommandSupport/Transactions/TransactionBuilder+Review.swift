@@ -19,12 +19,17 @@ extension TransactionBuilder {
         for simulation in plans.flatMap({ [$0.outcome, $0.simulation] }) {
             warn((simulation.warnings ?? []).map(printable))
         }
+        warn(plans.compactMap(\.feeToReplace).map { tooLowToReplace(needing: $0) })
         if plans.contains(where: \.lacksSpareGas) {
             warn([
                 "the fee covers no spare gas, so the transaction may fail if the state changes; "
                     + "to add some, raise --fee or --fee-limit, or use --fee-payer"
             ])
         }
+    }
+
+    func tooLowToReplace(needing fee: Amount) -> String {
+        "--fee is too low to replace the pending transaction; offer at least \(chain.text(fee))"
     }
 
     /// Shows each warning once, with `--quiet` too.

@@ -26,6 +26,8 @@ package struct TransactionPlan {
     let keys: [KeyEntry]
     /// Whether it takes the place of a transaction that waits.
     var replaces = false
+    /// The fee that a replacement needs, if `--fee` is less.
+    var feeToReplace: Amount?
     /// Whether the fee was too low for the spare gas that its actions usually get.
     var lacksSpareGas = false
     var reservation: Reservation?
@@ -198,9 +200,8 @@ package struct TransactionPlanner {
         let budget = offer.named ?? min(limit ?? Amount(.max), balance ?? Amount(.max))
         guard let fee = try? offer.fee(forGas: gas, chain.text), fee <= budget else { return nil }
         let plan = try await priced(plan, gas: gas, offer)
-        // `outbid` found the offer too low. It has raised the fee, unless `--fee` fixes it.
-        if plan.replaces, offer.named != nil || plan.transaction.maxFee > budget { return nil }
-        return plan
+        // `outbid` raises an offer that is too low, unless `--fee` fixes it.
+        return plan.feeToReplace == nil && plan.transaction.maxFee <= budget ? plan : nil
     }
 
     private func check(_ simulation: SimulationJSON, of actions: [Action], hint: String?)
@@ -470,18 +471,27 @@ package struct TransactionPlanner {
 
     /// Offers what it takes to replace the transaction that waits with the same sequence.
     private func outbid(_ plan: inout TransactionPlan) async throws {
-        guard let pool = try await client.simulate(plan.transaction).unmarked(.ledgerChecksIt).pool,
-            pool.code == "pool.replacement_underpriced", let fee = pool.leastFee
-        else { return }
+        let underpriced = "pool.replacement_underpriced"
+        plan.feeToReplace = nil
+        guard let pool = try await client.simulate(plan.transaction).unmarked(.ledgerChecksIt).pool
+        else {
+            // The first dry run offered the minimum price, and this offer already suffices.
+            plan.replaces = plan.simulation.pool?.code == underpriced
+            return
+        }
+        guard pool.code == underpriced, let fee = pool.leastFee else { return }
+        guard options.fee == nil else {
+            plan.feeToReplace = fee
+            return
+        }
         // From the minimum fee, so that neither repeated raises nor a false dry run inflate it.
         let gas = min(plan.transaction.gasLimit, Self.outbidGasMax)
         let least = try FeeOffer(named: nil, floor: chain.parameters.priceFloor).fee(
             forGas: gas, chain.text)
         let most = least.value.multipliedReportingOverflow(by: Self.outbidFactor)
-        guard options.fee == nil, !most.overflow, fee.value > most.partialValue else {
+        guard !most.overflow, fee.value > most.partialValue else {
             plan.replaces = true
-            if options.fee == nil { try plan.offer(fee) }
-            return
+            return try plan.offer(fee)
         }
         // Only the same lane cancels a file, so the node's refusal has to stand.
         guard cancelled == nil else { return }

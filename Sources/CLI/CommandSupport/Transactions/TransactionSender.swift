@@ -107,7 +107,8 @@ struct TransactionSender {
         }
         throw CommandError(
             "tx.sequence_taken",
-            "concurrent transactions from \(plan.sender) keep taking the next sequence")
+            plan.feeToReplace.map { builder.tooLowToReplace(needing: $0) }
+                ?? "concurrent transactions from \(plan.sender) keep taking the next sequence")
     }
 
     /// Commands that share a home take turns, from reading the journal until the node has their
