@@ -376,6 +376,30 @@ class ProvenOutcomes(ProxyTestCase):
         chain.output("devnet start 3 4")
         wait_for("the revocation", lambda: not chain.run("account show alice")["sessions"])
 
+    @long
+    def test_a_revocation_drops_spare_gas_to_outbid_a_later_transaction(self):
+        chain = self.enterContext(Devnet("overtaken"))
+        chain.up(rules="mainnet")
+        chain.output("account grant bob --may vote --until 1d --from alice --yes")
+        chain.output("devnet kill 3 4")
+        wait_for("the stall", lambda: chain.get("status")["standstill"])
+        pending = "--from alice --yes --wait pool"
+        chain.output(f"send bob 1alt --fee 0.0001alt {pending}")
+        submitted = []
+
+        def respond(request):
+            """The transfer seems to arrive between the review and the submission."""
+            if route(request) == "/v1/txs":
+                submitted.append(request.body)
+            is_early = route(request) == "/v1/txs/simulate" and not submitted
+            request.relay(chain.node, edit=changing(pool=None) if is_early else bytes)
+
+        revoke = f"account revoke --all --fee-limit 0.0002alt {pending} --node"
+        revoked = chain.attempt(revoke, self.serve(respond), check=True)
+        self.assertNotIn("no spare gas", revoked.stderr)
+        chain.output("devnet start 3 4")
+        wait_for("the revocation", lambda: not chain.run("account show alice")["sessions"])
+
     def test_a_false_epoch_or_block_rate_does_not_move_an_upgrade_window(self):
         net.wait_for_block(33)
         # A devnet's epochs are so short that the window starts as late as the ledger allows.

@@ -30,6 +30,8 @@ package struct TransactionPlan {
     var feeToReplace: Amount?
     /// Whether the fee was too low for the spare gas that its actions usually get.
     var lacksSpareGas = false
+    /// The gas limit without spare gas.
+    var neededGas = UInt64.max
     var reservation: Reservation?
     /// The lane's next sequence in a verified block.
     var provenSequence: UInt64?
@@ -170,8 +172,8 @@ package struct TransactionPlanner {
             isFull: plan.isUnwelcome, congestion: simulation.congestion?.offer)
         let needed = trial.finalLimit(simulated: simulation.gasUsed.value, of: [])
         let wanted = trial.finalLimit(simulated: simulation.gasUsed.value, of: transaction.actions)
-        let balance = standing.payer == nil ? standing.balance : nil
-        if needed < wanted, let full = try await fitted(plan, gas: wanted, offer, within: balance) {
+        plan.neededGas = needed
+        if needed < wanted, let full = try await fitted(plan, gas: wanted, offer) {
             plan = full
         } else {
             plan = try await priced(plan, gas: needed, offer)
@@ -192,16 +194,28 @@ package struct TransactionPlanner {
         return plan
     }
 
-    /// The priced plan, if `--fee` covers the gas, or else both `--fee-limit` and the balance do.
-    private func fitted(
-        _ plan: TransactionPlan, gas: UInt64, _ offer: FeeOffer, within balance: Amount?
-    ) async throws -> TransactionPlan? {
+    /// The priced plan, if its budget covers the gas.
+    private func fitted(_ plan: TransactionPlan, gas: UInt64, _ offer: FeeOffer) async throws
+        -> TransactionPlan?
+    {
+        guard let fee = try? offer.fee(forGas: gas, chain.text), try fee <= budget(of: plan)
+        else { return nil }
+        let full = try await priced(plan, gas: gas, offer)
+        return try isWithinBudget(full) ? full : nil
+    }
+
+    /// `--fee`, or else the lower of `--fee-limit` and the balance of a sender who pays.
+    private func budget(of plan: TransactionPlan) throws -> Amount {
+        if let fee = options.fee { return try chain.amount(fee, "--fee") }
         let limit = try options.feeLimit.map { try chain.amount($0, "--fee-limit") }
-        let budget = offer.named ?? min(limit ?? Amount(.max), balance ?? Amount(.max))
-        guard let fee = try? offer.fee(forGas: gas, chain.text), fee <= budget else { return nil }
-        let plan = try await priced(plan, gas: gas, offer)
-        // `outbid` raises an offer that is too low, unless `--fee` fixes it.
-        return plan.feeToReplace == nil && plan.transaction.maxFee <= budget ? plan : nil
+        let balance = plan.transaction.otherPayer == nil ? plan.balance : Amount(.max)
+        return min(limit ?? Amount(.max), balance)
+    }
+
+    /// `outbid` raises an offer that is too low, unless `--fee` fixes it.
+    private func isWithinBudget(_ plan: TransactionPlan) throws -> Bool {
+        let most = try budget(of: plan)
+        return plan.feeToReplace == nil && plan.transaction.maxFee <= most
     }
 
     private func check(_ simulation: SimulationJSON, of actions: [Action], hint: String?)
@@ -466,7 +480,14 @@ package struct TransactionPlanner {
         let old = plan.transaction
         plan.provenSequence = nil
         plan.transaction.sequence = try await sequence(of: old.sender, lane: old.lane, proven: nil)
-        if isUrgent, old.lane == 0 { try await outbid(&plan) }
+        guard isUrgent, old.lane == 0 else { return }
+        var lean = plan
+        try await outbid(&plan)
+        guard plan.neededGas < old.gasLimit, try !isWithinBudget(plan) else { return }
+        // Without spare gas, the same fee buys a higher price.
+        lean.transaction.gasLimit = lean.neededGas
+        try await outbid(&lean)
+        plan = lean
     }
 
     /// Offers what it takes to replace the transaction that waits with the same sequence.
