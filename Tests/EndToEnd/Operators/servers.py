@@ -102,6 +102,32 @@ def doctor_reads_environment(cluster):
 
 
 @trial
+def doctor_leads_to_the_right_genesis(cluster):
+    node = sole_validator(cluster)
+    other = cluster.follower("other")
+
+    def cure(home, check):
+        findings = map(json.loads, home.attempt(f"doctor --node {node.api}").stdout.splitlines())
+        wrong = {each["check"]: each["cure"] for each in findings if each["state"] == "wrong"}
+        return wrong.get(check)
+
+    def paste(line):
+        environment = cluster.environment | {"PATH": f"{cluster.binary.parent}:{os.defpath}"}
+        done = subprocess.run(["bash", "-c", line], cwd=cluster.directory, env=environment)
+        return done.returncode
+
+    cluster.start()
+    other.stop()
+    equal(cure(other, "database"), None)
+    cluster.output(f"genesis set treasury=7alt --genesis {other.home}/genesis.json")
+    assert "data aside" in cure(other, "database")
+    line = cure(other, "genesis").partition(": ")[2]
+    assert paste(line.replace("FILE", "missing.json")) != 0
+    equal(paste(line.replace("FILE", "genesis.json")), 0)
+    equal((cure(other, "genesis"), cure(other, "database")), (None, None))
+
+
+@trial
 def container(cluster):
     node = sole_validator(cluster)
     other = cluster.follower("other")

@@ -230,10 +230,13 @@ struct ChainCheck {
             $0.map(ancestors.contains) == true
         }
         guard let old = other?.continuation, let common else {
+            // `mv -n` needs a free name. `;` lets the line be repeated after `init` has failed.
+            var kept = home.keptGenesisFile(own.hash)
+            while home.exists(kept) { kept += "+" }
             return checkup.wrong(
                 "genesis", "\(node) has a different genesis: \(hash)",
                 cure: "use the same genesis file as the other nodes: "
-                    + Shell.move(home.genesis, to: home.genesis + ".old") + " && "
+                    + Shell.move(home.genesis, to: kept) + "; "
                     + Shell.command(["init", "--home", home.path, "--genesis", "FILE"]))
         }
         let restore = [

@@ -36,6 +36,7 @@ package struct DoctorCommand: AsyncParsableCommand {
         let settings = HomeCheck(home: home).run(&checkup)
         let signer = settings == nil ? nil : HomeCheck(home: home).checkRemoteSigner(&checkup)
         let process = DatabaseHolder.find(in: home)
+        if process == nil { Self.checkDatabase(of: home, &checkup) }
         MachineCheck(home: home, settings: settings, process: process).run(&checkup)
         let own = settings == nil ? nil : Profile.ownNode(home: home.path)
         await ChainCheck(home: home, process: process, own: own, other: node, signer: signer).run(
@@ -47,6 +48,16 @@ package struct DoctorCommand: AsyncParsableCommand {
                 "doctor.faults",
                 "\(faults.count) of \(checkup.findings.count) checks failed",
                 exit: .failed)
+        }
+    }
+
+    /// A running node has already compared its database with its genesis.
+    private static func checkDatabase(of home: NodeHome, _ checkup: inout Checkup) {
+        do {
+            try StoredHome(home).read { _, _ in }
+        } catch {
+            guard (error as? CommandError)?.code == "node.genesis_mismatch" else { return }
+            checkup.wrong("database", error)
         }
     }
 
