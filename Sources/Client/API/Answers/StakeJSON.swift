@@ -191,7 +191,8 @@ public struct StakingJSON: Codable, Sendable {
 
     public let bonded: Amount
     public let supply: Amount
-    /// In 10⁻¹² of the supply a year.
+    /// In 10⁻¹² of the supply a year. Clients prove it from the state, so it lacks the yield cap
+    /// until the first epoch ends.
     public let inflationRate: Digits<UInt64>
     public let epoch: Epoch
     public let firstHeight: Height
