@@ -107,7 +107,7 @@ struct GenesisAdvice {
         genesis.validators.filter { $0.commission > Self.usualCommissionMax }.map {
             "\(printable($0.moniker)) keeps \($0.commissionText) of its "
                 + "delegators' rewards as commission; ask its operator for a new entry with a "
-                + "lower --commission"
+                + "lower commission"
         }
     }
 
@@ -254,8 +254,8 @@ struct GenesisAdvice {
             lines.append(
                 "too little is staked: an account that bonds \(genesis.print(Amount(price))), "
                     + "\(percent(price, of: supply)) of the supply, can halt the chain within "
-                    + "a week. Before launch, list more members by address, or raise --stake or "
-                    + "the self-bonds"
+                    + "a week. Before launch, list more members by address, or raise their stake "
+                    + "or the self-bonds"
             )
         }
         return lines

@@ -10,7 +10,9 @@ extension GenesisCommand.AddAccounts {
     func guests(in list: AccountList, _ genesis: Genesis) throws -> [Guest] {
         try list.guests(in: genesis.nativeAsset) { row in
             guard inviter != nil || genesis.revision.hasGenesisInvitations else {
-                throw ListProblem("no address; pass --inviter ACCOUNT or --skip-missing")
+                throw ListProblem(
+                    "no address; add one, or use `genesis add-accounts` with --inviter ACCOUNT or "
+                        + "--skip-missing")
             }
             let terms = [ListColumn.vesting, .cliff, .vestingAmount].map {
                 list.cell($0, of: row)
@@ -42,7 +44,7 @@ extension GenesisCommand.AddAccounts {
             let isInterchangeable = members.isEmpty && guest.cells.allSatisfy(\.text.isEmpty)
             guard isInterchangeable || !guest.person.isEmpty else {
                 throw ListProblem(
-                    "no address; add a name or e-mail address to invite, or pass --skip-missing")
+                    "no address; add a name or e-mail address to invite, or remove the row")
             }
             if edges.contains(row.line), guest.amount > secondLargest,
                 nearTotal.contains(guest.amount),

@@ -27,7 +27,8 @@ struct GenesisLinks {
             return
         }
         let treasury = Self.funder(of: genesis)
-        file = try LinksFile(reading: path, option: "--links") { $0.funder == treasury }
+        // `genesis create` has no flag for another file.
+        file = try LinksFile(reading: path, option: nil) { $0.funder == treasury }
     }
 
     private static func funder(of genesis: Genesis) -> String {

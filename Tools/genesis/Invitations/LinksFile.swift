@@ -40,9 +40,9 @@ package struct LinksFile {
     }
 
     /// - Parameters:
-    ///   - option: the flag that selects another file.
+    ///   - option: the flag that selects another file, if every caller has it.
     ///   - isOwn: whether a link has the expected funder and chain.
-    package init(reading path: String, option: String, isOwn: (InvitationLink) -> Bool) throws {
+    package init(reading path: String, option: String?, isOwn: (InvitationLink) -> Bool) throws {
         self.path = path
         let text = try ListFile.text(at: path, atMost: Self.bytesMax)
         guard let table = try? Self.table(text) else {
@@ -64,11 +64,12 @@ package struct LinksFile {
         }
     }
 
-    package static func unusable(_ path: String, option: String, _ cause: String) -> CommandError {
-        CommandError(
+    package static func unusable(_ path: String, option: String?, _ cause: String) -> CommandError {
+        let remedy = option.map { "choose another file with \($0)" } ?? "move it aside"
+        return CommandError(
             "file.exists", "cannot use \(path): \(cause)",
-            hint: "if it holds this list's links, restore it; only for other people, choose "
-                + "another file with \(option)", exit: .refused)
+            hint: "if it holds this list's links, restore it; only for other people, \(remedy)",
+            exit: .refused)
     }
 
     /// Whom each link is for. Rows without a link are skipped, because nothing is funded from this.
