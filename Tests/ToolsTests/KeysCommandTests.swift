@@ -59,6 +59,19 @@ import Testing
                 == SigningKey(mnemonic: mnemonic, account: 1).publicKey)
     }
 
+    @Test func `only a command with --unencrypted suggests that flag`() throws {
+        let home = try TemporaryHome()
+        let empty = ["--password-file", "/dev/null"]
+        let shared = #expect(throws: CommandError.self) {
+            _ = try PasswordOptions.parse(empty).newPassword(for: "bob")
+        }
+        #expect(shared?.hint == "enter a password")
+        let own = #expect(throws: CommandError.self) {
+            try run("new", "bob", empty[0], empty[1], home: home)
+        }
+        #expect(own?.hint?.contains("--unencrypted") == true)
+    }
+
     @Test func `a password comes from the first line of a file`() throws {
         let home = try TemporaryHome()
         let file = home.path + "/password"

@@ -19,7 +19,7 @@ struct ProtectionOptions: ParsableArguments {
             }
             return nil
         }
-        return try password.newPassword(for: name)
+        return try password.newPassword(for: name, isOptional: true)
     }
 }
 

@@ -29,7 +29,9 @@ public struct PasswordOptions: ParsableArguments {
     }
 
     /// The password of a key that is being made: not empty, and typed twice.
-    public func newPassword(for name: String) throws -> [UInt8] {
+    ///
+    /// - Parameter isOptional: whether the command has `--unencrypted`.
+    public func newPassword(for name: String, isOptional: Bool = false) throws -> [UInt8] {
         let password: GivenPassword
         if let given = try given() {
             password = given
@@ -48,9 +50,10 @@ public struct PasswordOptions: ParsableArguments {
                 exit: .usage)
         }
         guard !text.isEmpty else {
+            let alternative = isOptional ? ", or pass --unencrypted for a test key" : ""
             throw CommandError(
                 "keys.password_empty", "the password is empty",
-                hint: "enter a password, or pass --unencrypted for a test key", exit: .usage)
+                hint: "enter a password" + alternative, exit: .usage)
         }
         return text
     }

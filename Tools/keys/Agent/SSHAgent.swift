@@ -114,8 +114,7 @@ public struct SSHAgent: Sendable {
         guard reply[0] == type else {
             throw CommandError(
                 "agent.refused", "the agent at \(socket) refused the request",
-                hint: reloadHint + ". Or select another key with --key",
-                exit: .refused)
+                hint: reloadHint + ". Or use another key", exit: .refused)
         }
         return SSHFields(Array(reply.dropFirst()))
     }
