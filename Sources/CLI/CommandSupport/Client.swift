@@ -314,8 +314,8 @@ package final class Client: Sendable {
             case .serverCertificateUntrusted?:
                 "check the host name; to trust a private CA, set SSL_CERT_FILE to its certificate"
             case .secureConnectionFailed?: "if the node does not use TLS, write http://"
-            case .unsupportedURL?, .httpTooManyRedirects?: "pass the node's final URL to --node"
-            case .cannotFindHost?: "check the host name in --node"
+            case .unsupportedURL?, .httpTooManyRedirects?: "use the node's final URL"
+            case .cannotFindHost?: "check the host name"
             default:
                 NextCommand.start(nodeAt: base).map { "start it: \($0)" }
                     ?? "check that the node is running, or select another with --node"
@@ -385,7 +385,7 @@ package final class Client: Sendable {
         // The node's own hint for an unknown route is meant for users who type URLs.
         let hint =
             problem.code == ProblemKind.unknownRoute.code
-            ? "check that --node is the node's base URL, and that the node runs this CLI's release"
+            ? "check that you use the node's base URL, and that the node runs this CLI's release"
             : problem.hint.map { "the node suggests: \($0)" }
         // A node may lie, so its sentences must not pass for the CLI's.
         let message = (problem.detail ?? problem.title).map { "the node reports: \($0)" }

@@ -106,7 +106,7 @@ package struct TransactionWaiter {
         if let cause = await client.haltCause() { return cause }
         let gas = try? await client.unverified(Routes.gas).unmarked(.advice)
         return gas?.congestion == nil
-            ? nil : "blocks are full, and transactions with a higher --fee go first"
+            ? nil : "blocks are full, and transactions with a higher fee go first"
     }
 
     /// - Returns: the transaction's status, if the node reports that its sequence is used.
