@@ -31,7 +31,16 @@ extension DevnetCommand {
             ]
             if let format = options.output.output { words += ["--output", format.rawValue] }
             if options.output.quiet { words.append("--quiet") }
-            try await Transfer(to: address, amount: amount, options: .parse(words)).send()
+            do {
+                try await Transfer(to: address, amount: amount, options: .parse(words)).send()
+            } catch let error as CommandError
+                where error.code == "tx.unsettled" && error.hint?.contains("--memo") == true
+            {
+                // The faucet has no memo, and `tx wait` would not find its journal.
+                throw CommandError(
+                    error.code, error.message,
+                    hint: "nothing was sent; to send more, choose another amount", exit: error.exit)
+            }
         }
 
         private func chainInfo(of devnet: Devnet) async throws -> ChainInfo {
