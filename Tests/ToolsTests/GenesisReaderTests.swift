@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Foundation
 import GenesisTool
 import Terminal
 import Testing
@@ -27,6 +28,16 @@ struct Mistake: Sendable, CustomTestStringConvertible {
         } catch {
             return error.problems.map(\.description)
         }
+    }
+
+    @Test(arguments: [[0x1F, 0x8B, 8], [0, 0, 0, 7]] as [[UInt8]])
+    func `a gzipped or binary genesis is not taken for a spreadsheet`(_ bytes: [UInt8]) throws {
+        let file = NSTemporaryDirectory() + "/genesis-" + UUID().uuidString
+        try Data(bytes).write(to: URL(fileURLWithPath: file))
+        defer { try? FileManager.default.removeItem(atPath: file) }
+        let error = #expect(throws: CommandError.self) { _ = try GenesisFile.read(file) }
+        #expect(error?.code == "file.encoding")
+        #expect(error?.hint?.contains("uncompressed JSON") == true)
     }
 
     @Test func `what is written is read as the same value`() throws {

@@ -56,7 +56,14 @@ package struct GenesisOptions: ParsableArguments {
 /// Genesis files and entry files on disk.
 public enum GenesisFile {
     public static func read(_ path: String) throws -> Genesis {
-        let text = try GivenText.read(file: path, atMost: GivenText.largeBytesMax)
+        let bytes = try GivenText.bytes(file: path, atMost: GivenText.largeBytesMax)
+        guard let text = GivenText.decode(bytes) else {
+            throw CommandError(
+                "file.encoding",
+                "\(path) is not UTF-8 text: it is compressed or binary, or has another encoding",
+                hint: "use the uncompressed JSON file. A node's /v1/genesis is binary; `node join` "
+                    + "downloads and converts it", exit: .usage)
+        }
         do {
             return try Genesis(parsing: text)
         } catch {
