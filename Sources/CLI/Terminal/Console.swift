@@ -114,7 +114,8 @@ public enum Console {
 
 /// - Returns: 0, or the system's code for what went wrong.
 func writeAll(_ text: String, to file: Int32) -> Int32 {
-    var rest = Array(text.utf8)[...]
+    let isLegacy = LegacyTerminal.isInLocale && isatty(file) == 1
+    var rest = Array((isLegacy ? LegacyTerminal.ascii(text) : text).utf8)[...]
     while !rest.isEmpty {
         // Safe because the pointer is used within the call only.
         let count = unsafe rest.withUnsafeBytes { unsafe write(file, $0.baseAddress, $0.count) }
