@@ -14,21 +14,28 @@ import Testing
     private static let texts = Result { try sources() }
 
     private static func sources() throws -> [(place: String, text: String)] {
-        let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .deletingLastPathComponent().deletingLastPathComponent()
         var texts: [(place: String, text: String)] = []
+        for (place, source) in try files(".swift") {
+            var reader = LiteralReader(source)
+            texts += reader.literals().map { (place, $0) }
+        }
+        return texts
+    }
+
+    private static func files(_ suffix: String) throws -> [(place: String, text: String)] {
+        let root = DocumentedExample.root
+        var files: [(place: String, text: String)] = []
         for folder in ["Sources", "Tools/keys", "Tools/genesis"] {
             let names = FileManager.default.enumerator(
                 atPath: root.appendingPathComponent(folder).path)
             while let name = names?.nextObject() as? String {
                 // What the simulator prints is for its own program.
-                guard name.hasSuffix(".swift"), !name.hasPrefix("Simulator/") else { continue }
+                guard name.hasSuffix(suffix), !name.hasPrefix("Simulator/") else { continue }
                 let file = root.appendingPathComponent(folder).appendingPathComponent(name)
-                var reader = LiteralReader(try String(contentsOf: file, encoding: .utf8))
-                texts += reader.literals().map { ("\(folder)/\(name)", $0) }
+                files.append(("\(folder)/\(name)", try String(contentsOf: file, encoding: .utf8)))
             }
         }
-        return texts
+        return files
     }
 
     @Test func `every command that a text names exists, with its flags`() throws {
@@ -44,6 +51,46 @@ import Testing
         #expect(count > 100)
         #expect(CommandTree.problem(in: "gov voto 1") == "voto")
         #expect(CommandTree.problem(in: "gov vote 1 yes --form alice") == "--form")
+    }
+
+    @Test func `so does every command that is named without the program`() throws {
+        var named: [(place: String, words: String)] = []
+        // The changelog names what was removed.
+        let pages = try DocumentedExample.pages().filter { !$0.place.hasSuffix("CHANGELOG.md") }
+        for (place, text) in try Self.texts.get() + pages {
+            for found in text.matches(of: /`([a-z]+ [^`\n]*)/) {
+                named.append((place, String(found.output.1)))
+            }
+        }
+        // In a script, only a flag tells a command from a sentence.
+        for (place, text) in try Self.files(".js") where text.contains(" --") {
+            for found in text.matches(of: /[`'](?:althing )?([a-z]+ [^`'\n]*--[^`'\n]*)/) {
+                named.append((place, String(found.output.1)))
+            }
+        }
+        let groups = Althing.configuration.subcommands.map { $0._commandName + " " }
+        named.removeAll { entry in !groups.contains { entry.words.hasPrefix($0) } }
+        #expect(named.count > 200)
+        for (place, words) in named {
+            #expect(CommandTree.problem(in: words) == nil, "\(place): \(words)")
+        }
+    }
+
+    @Test func `so does every command that is built from words`() throws {
+        let call = /(?:Shell\.command|NextCommand\.text)\(\s*\[([^\]]*)\]/
+        var count = 0
+        for (place, text) in try Self.files(".swift") where text.contains("import Terminal") {
+            for found in text.matches(of: call) {
+                let words: [String] = found.output.1.split(separator: ",").map { element in
+                    let word = element.trimmingCharacters(in: .whitespacesAndNewlines)
+                    return word.hasPrefix("\"") ? word.replacing("\"", with: "") : "X"
+                }
+                let command = words.joined(separator: " ")
+                #expect(CommandTree.problem(in: command) == nil, "\(place): \(command)")
+                count += 1
+            }
+        }
+        #expect(count > 100)
     }
 
     /// What is built of words runs in `ExampleTests`, and so do examples.
