@@ -305,9 +305,15 @@ def web_host(cluster):
         cluster.output(command)
     web.start(f"--set api.listen={web.host} --set p2p.listen={web.peer}", False)
     web.wait_height(1)
+    settings = read(cluster, "web/althing.toml")
+    assert 'keep = "archive"' in settings, settings
 
     site = read(cluster, "web-nginx.conf")
-    equal(rules(site), rules((REPOSITORY / "Tools/packaging/nginx.conf").read_text()))
+    packaged = (REPOSITORY / "Tools/packaging/nginx.conf").read_text()
+    equal(rules(site), rules(packaged))
+    manual = (REPOSITORY / "Sources/Manual/Operators/ServeAPublicAPI.md").read_text()
+    for limit in ("worker_rlimit_nofile 16384;", "worker_connections 16384;"):
+        assert all(limit in text for text in (steps, packaged, manual)), limit
     secure, plain = serve(cluster, site.replace("127.0.0.1:7070", web.host), "dao.example.org")
     link = re.search(r"https://[^\s\"]+", read(cluster, LINKS))[0]
     tls = ssl.create_default_context(cafile=cluster.directory / "tls.pem")
@@ -316,6 +322,10 @@ def web_host(cluster):
         with closing(HTTPSConnection("127.0.0.1", secure, context=tls, timeout=60)) as connection:
             connection.request("GET", path, headers={"Host": "dao.example.org"})
             equal((path, connection.getresponse().status), (path, status))
+    tls.set_alpn_protocols(["h2", "http/1.1"])
+    with tls.wrap_socket(socket.socket(), server_hostname="127.0.0.1") as connection:
+        connection.connect(("127.0.0.1", secure))
+        equal(connection.selected_alpn_protocol(), "h2")
     (cluster.directory / "link").write_text(link)
     accept = "invite accept --link-file link --validator v1 --from alice --yes"
     cluster.output(f"{accept} --node http://127.0.0.1:{plain}")

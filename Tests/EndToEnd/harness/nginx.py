@@ -56,7 +56,8 @@ def serve(sandbox: Sandbox, site: str, certificate: str) -> tuple[int, int]:
     site = replacing(
         site,
         {
-            "listen 443 ssl;": f"listen 127.0.0.1:{secure} ssl; listen 127.0.0.1:{plain};",
+            "listen 443 ssl http2;": f"listen 127.0.0.1:{secure} ssl http2;",
+            "listen [::]:443 ssl http2;": f"listen 127.0.0.1:{plain};",
             f"/etc/ssl/certs/{certificate}.pem": "tls.pem",
             f"/etc/ssl/private/{certificate}.key": "tls.key",
         },

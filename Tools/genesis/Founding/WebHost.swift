@@ -30,16 +30,25 @@ struct WebHost {
            a TLS certificate for that name.
 
         2. When you receive genesis.json, agree on its HASH with the coordinator over a
-           trusted channel, such as a call. Start a follower before the launch time:
+           trusted channel, such as a call. Start an archive node before the launch time.
+           It keeps the whole history for members' statements, which takes several GiB a
+           year, plus about 1 GiB per million transfers.
 
-            althing init --home ~/web --moniker web --genesis genesis.json --genesis-hash HASH
+            althing init --home ~/web --keep archive --genesis genesis.json --genesis-hash HASH
             althing node config set api.hosts \(name) --home ~/web
+            althing node config set api.connections 2048 --home ~/web
             althing node start --home ~/web
 
-        3. Copy \(Self.proxyFile) to /etc/nginx/conf.d/althing.conf, correct its two
-           certificate paths, and reload nginx.
+        3. Allow 4,000 open tabs. In /etc/nginx/nginx.conf, set:
 
-        4. Open the site on another device, then tell the coordinator to send the links.
+            worker_rlimit_nofile 16384;  # at the top level
+            worker_connections 16384;    # in the events block
+
+        4. Copy \(Self.proxyFile) to /etc/nginx/conf.d/althing.conf, correct its two
+           certificate paths, and reload nginx. If nginx reports "Address family not
+           supported", the machine has no IPv6: delete the "listen [::]" line.
+
+        5. Open the site on another device, then tell the coordinator to send the links.
 
         """
     }
@@ -55,7 +64,10 @@ struct WebHost {
         }
 
         server {
-            listen \(port) ssl;
+            # nginx 1.25.1 and later warn about "http2" here, but 1.22 has no other syntax.
+            listen \(port) ssl http2;
+            # Delete this line if nginx reports "Address family not supported".
+            listen [::]:\(port) ssl http2;
             server_name \(name);
             ssl_certificate /etc/ssl/certs/\(name).pem;
             ssl_certificate_key /etc/ssl/private/\(name).key;
