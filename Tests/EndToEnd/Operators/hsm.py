@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import signal
 import statistics
 import subprocess
@@ -16,6 +17,11 @@ from signer_harness import NEEDED, Signer, assert_refused, assert_unharmed, wait
 from trials import trial
 
 DRIVER = "/usr/lib/softhsm/libsofthsm2.so"
+
+
+def unit_script(setting):
+    unit = Path(REPOSITORY / "Tools/packaging/althing-agent.service").read_text()
+    return re.search(rf"^{setting}=sh -c '(.*)'$", unit, re.M)[1].replace("$$", "$")
 
 
 class Agent:
@@ -47,7 +53,7 @@ class Agent:
 
     def start(self):
         self.socket.unlink(missing_ok=True)
-        command = ["env", "ssh-agent", "-D", "-a", self.socket]
+        command = ["env", "sh", "-c", unit_script("ExecStart")]
         self.process = self.cluster.spawn("agent", command, self.environment)
         wait_for("the agent", self.socket.exists)
         self.load()
@@ -68,10 +74,12 @@ class SoftHSM(Agent):
         (directory / "tokens").mkdir()
         (directory / "softhsm.conf").write_text(f"directories.tokendir = {directory}/tokens\n")
         (directory / "pin").write_text("1234\n")
+        # Vendors install their drivers outside /usr/lib, often behind a symbolic link.
+        (directory / "driver.so").symlink_to(shutil.copy(DRIVER, directory))
         self.environment |= {
             "SOFTHSM2_CONF": str(directory / "softhsm.conf"),
             "CREDENTIALS_DIRECTORY": str(directory),
-            "DRIVER": DRIVER,
+            "DRIVER": str(directory / "driver.so"),
         }
         self.shell("""softhsm2-util --init-token --free --label hsm --pin 1234 --so-pin 5678
             openssl genpkey -algorithm ed25519 -out key.pem
@@ -79,8 +87,7 @@ class SoftHSM(Agent):
             rm key.pem""")
 
     def load(self):
-        unit = Path(REPOSITORY / "Tools/packaging/althing-agent.service").read_text()
-        self.shell(re.search(r"^ExecStartPost=sh -c '(.*)'$", unit, re.M)[1].replace("$$", "$"))
+        self.shell(unit_script("ExecStartPost"))
 
 
 def move_to(agent, signer, node):
