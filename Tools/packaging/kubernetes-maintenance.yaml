@@ -9,6 +9,7 @@ spec:
   restartPolicy: Never
   terminationGracePeriodSeconds: 1
   securityContext:
+    seccompProfile: { type: RuntimeDefault }
     runAsNonRoot: true
     runAsUser: 10001
     runAsGroup: 10001
