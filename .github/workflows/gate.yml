@@ -14,8 +14,6 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    outputs:
-      key: ${{ steps.cache.outputs.cache-primary-key }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -36,6 +34,17 @@ jobs:
         with:
           path: .build/dev
           key: ${{ steps.cache.outputs.cache-primary-key }}
+      # The shards cannot rely on the cache: a fork may be unable to save it, and it can be evicted.
+      # An artifact keeps file modes and symbolic links only inside an archive.
+      - run: tar --zstd -cf "$RUNNER_TEMP/build.tar.zst" .build/dev
+      - uses: actions/upload-artifact@v6
+        with:
+          name: build
+          path: ${{ runner.temp }}/build.tar.zst
+          compression-level: 0
+          if-no-files-found: error
+          overwrite: true
+          retention-days: 7
 
   test:
     needs: build
@@ -49,9 +58,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: actions/cache/restore@v5
+      - uses: actions/download-artifact@v7
         with:
-          path: .build/dev
-          key: ${{ needs.build.outputs.key }}
-          fail-on-cache-miss: true
+          name: build
+          path: ${{ runner.temp }}
+      - run: tar -xf "$RUNNER_TEMP/build.tar.zst"
       - run: .ci/container .ci/run --skip-build shard ${{ matrix.shard }} ${{ strategy.job-total }}
