@@ -74,9 +74,11 @@ import Testing
 
     /// - Returns: whether a page was rejected.
     @discardableResult
-    private func sync(_ store: Store, budget: UInt64 = .max, peers: [Peer] = []) throws -> Bool {
+    private func sync(
+        _ store: Store, budget: UInt64 = .max, peers: [Peer] = [], keepsAll: Bool = false
+    ) throws -> Bool {
         let state = try #require(store.tables.state())
-        var sync = ArchiveSync(GovernanceArchive(store), budget: budget)
+        var sync = ArchiveSync(GovernanceArchive(store), budget: budget, keepsAllMotions: keepsAll)
         let keys = Community.keys.prefix(peers.count)
         for key in keys { sync.connect(key, at: .zero) }
         var (now, wasRejected) = (Instant.zero, false)
@@ -211,11 +213,12 @@ import Testing
         #expect(MotionBackfill(store, over: state) == nil)
     }
 
-    /// Remedy for ALT-33.
     @Test func `actions beyond the budget are dropped and fetched again, but votes stay`() throws {
         let history = try Self.history(.newest)
         let (source, store) = try (history.node(), history.node())
         let size = UInt64(records(in: store)[0].motion.contentBytes)
+        try sync(store, budget: 0, keepsAll: true)
+        #expect(records(in: store) == records(of: history))
         try sync(store, budget: 4 * 10 * size, peers: [GovernanceArchive(source).page])
         #expect(records(in: store).map(\.motion) == records(of: history).map(\.motion))
         let withdrawn = records(in: store).filter { $0.motion.end?.status == .withdrawn }

@@ -116,7 +116,9 @@ struct MachineCheck {
     private static let syncMillisecondsMax: UInt64 = 50
 
     private func checkDiskSpeed(_ checkup: inout Checkup) {
-        if [home.path, home.data].contains(where: { access($0, W_OK) != 0 && errno == EROFS }) {
+        if [home.path, home.data].contains(where: { (path: String) in
+            access(path, W_OK) != 0 && errno == EROFS
+        }) {
             return checkup.wrong(
                 "read-only", "the file system of \(home.path) or its data is read-only",
                 cure:

@@ -221,8 +221,10 @@ struct ValidatorLine {
 
     var status: String {
         guard let jail = validator.jail else { return printable(validator.status) }
-        return "\(printable(validator.status)) (\(printable(jail.reason)), until "
-            + "\(WhenText.time(jail.until)))"
+        // A restart jails with the reason `downtime`, but records no offence.
+        let isExcluded = jail.reason.text == "downtime" && validator.downtimes.isEmpty
+        let cause = isExcluded ? "chain restart" : printable(jail.reason)
+        return "\(printable(validator.status)) (\(cause), until \(WhenText.time(jail.until)))"
     }
 
     /// - Parameter unjail: the command, with this user's options.

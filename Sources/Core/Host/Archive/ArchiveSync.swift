@@ -50,10 +50,12 @@ public struct ArchiveSync<Disk: Tables> {
     /// Set while `last` is unanswered.
     private var deadline: Instant?
 
-    /// - Parameter budget: in bytes.
-    public init(_ archive: GovernanceArchive<Disk>, budget: UInt64) {
+    /// - Parameters:
+    ///   - budget: in bytes.
+    ///   - keepsAllMotions: on an archive node, whose blocks hold the same bytes anyway.
+    public init(_ archive: GovernanceArchive<Disk>, budget: UInt64, keepsAllMotions: Bool = false) {
         (self.archive, self.budget) = (archive, budget)
-        motions = MotionAudit(MotionArchive(archive), budget: budget / 4)
+        motions = MotionAudit(MotionArchive(archive), budget: keepsAllMotions ? .max : budget / 4)
         archive.tables.forEachPage(.index, prefix: ArchiveKey.inventories) { rows in
             for inventory in rows.compactMap({ try? ArchiveInventory(decoding: $0.value) }) {
                 note(inventory)

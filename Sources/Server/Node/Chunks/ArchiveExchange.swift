@@ -16,10 +16,12 @@ struct ArchiveExchange {
     private var nextTick = Instant.zero
     private var reviewedChangeCount = 0
 
-    init(_ parts: AccessParts, budget: DiskSize) {
+    init(_ parts: AccessParts, _ settings: DiskSettings) {
         self.parts = parts
         archive = GovernanceArchive(parts.blocks)
-        sync = ArchiveSync(archive, budget: budget.bytes)
+        sync = ArchiveSync(
+            archive, budget: settings.archiveBudget.bytes,
+            keepsAllMotions: settings.retention == .archive)
     }
 
     mutating func handle(_ input: SnapshotSync<SystemFiles>.Input, at now: Instant) {

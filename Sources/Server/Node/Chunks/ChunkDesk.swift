@@ -259,7 +259,7 @@ extension ChunkDesk {
         sync.mayJump = settings.retention != .archive
         self.init(
             sync, home: home, blocks: parts.blocks, documents: parts.documents,
-            archive: ArchiveExchange(parts, budget: settings.archiveBudget),
+            archive: ArchiveExchange(parts, settings),
             Surroundings(
                 network: parts.network, clock: parts.clock,
                 head: {
