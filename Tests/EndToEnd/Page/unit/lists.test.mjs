@@ -10,7 +10,7 @@ const { AccountList } = await module('model/lists/account-list');
 const { ListError, listFileText, parseCSV, writeCSV } = await module('model/lists/csv');
 const { listGuests, listPayments, listSummary, nativeAsset, refuseAliases } =
   await module('model/lists/entries');
-const { ASSETS_MAX, symbolTest, withShortSymbols } = await module('model/lists/entries');
+const { symbolTest, withShortSymbols } = await module('model/lists/entries');
 const { monikers } = await module('model/session');
 
 const [A, B] = [1, 2].map((byte) => addressText(new Uint8Array(32).fill(byte), 'alth'));
@@ -41,30 +41,36 @@ for (const vector of vectors.split('\n').filter((line) => /^[^#]/.test(line))) {
   });
 }
 
-test('an amount column whose title is an asset’s symbol is in that asset', () => {
+test('an amount column whose title is a token’s symbol needs a form that names the token', () => {
   const token = (symbol, asset) => ({ symbol, asset, decimals: 2 });
   const usdc = token('usdc-1', 1);
-  const open = (title, all, cell = '5') =>
+  const open = (title, all, cell, formAsset) =>
     new AccountList(`Name,Address,${title}\nAnn,${A},${cell}`, {
       chosen: { amount: 2 },
       isSymbol: symbolTest(all),
+      formAsset,
     });
-  const read = (title, all = [usdc], cell = '5') => {
+  const read = (title, all = [usdc], formAsset = undefined, cell = '5') => {
     const assets = withShortSymbols([nativeAsset(), ...all], all);
-    const [{ asset, amount }] = listPayments(open(title, all, cell), assets);
+    const [{ asset, amount }] = listPayments(open(title, all, cell, formAsset), assets);
     return `${amount} of ${asset}`;
   };
-  for (const title of ['USDC', ' usdc ', 'Usdc-1', 'Amount (USDC)'])
-    assert.equal(read(title), '500 of 1');
+  for (const title of ['USDC', ' usdc ', 'Usdc-1']) {
+    assert.equal(read(title, [usdc], usdc), '500 of 1');
+    for (const other of [undefined, token('gold-2', 2)])
+      assert.throws(() => read(title, [usdc], other), /“Amount \(USDC.*\)” or “Amount \(ALT\)”/);
+  }
+  assert.equal(read('Amount (USDC)'), '500 of 1');
+  assert.equal(read('ALT', [token('alt-1', 1)]), '5000000 of 0');
   for (const title of ['ALT', 'Salary']) assert.equal(read(title), '5000000 of 0');
   for (const title of ['amount', 'value', 'balance', 'tokens'])
     assert.equal(read(title, [token(`${title}-1`, 1)]), '5000000 of 0');
-  assert.throws(() => read('USDC', [usdc, token('usdc-2', 2)]), /found “usdc”/);
-  assert.throws(() => read('USDC', [usdc], '5 ALT'), /conflicting assets/);
-  assert.throws(() => listPayments(open('USDC', [usdc]), [nativeAsset()]), /found “usdc”/);
-  const many = Array.from({ length: ASSETS_MAX }, (_, at) => token(`gold-${at + 1}`, at + 1));
-  assert.throws(() => read('USDC', many), /found “usdc”/);
-  assert.equal(read('Value', many), '5000000 of 0');
+  assert.throws(() => read('USDC', [usdc, token('usdc-2', 2)], usdc), /found “usdc”/);
+  assert.throws(() => read('USDC', [usdc], usdc, '5 ALT'), /conflicting assets/);
+  const partial = Object.assign([usdc], { isPartial: true });
+  assert.throws(() => read('Gold', partial), /could be a token’s symbol/);
+  assert.throws(() => read('Amount (USDC)', partial), /found “usdc”/);
+  assert.equal(read('Value', partial), '5000000 of 0');
 });
 
 test('options round, add up and ignore', () => {

@@ -17,15 +17,16 @@ export class Problem extends Error {
 
   /**
    * @param {{code?: string, detail?: string, title?: string, hint?: string,
-   *   facts?: Record<string, {value: string}>, details?: object}} fields
+   *   facts?: Record<string, {value: string}>, details?: object, proof?: object}} fields
    * @param {number} [status] 0 unless it comes from the node
    */
-  constructor({ code, detail, title, hint, facts, details }, status = 0) {
+  constructor({ code, detail, title, hint, facts, details, proof }, status = 0) {
     super(detail || title || 'The node is not responding. Check your connection.');
     this.code = code ?? 'node.unreachable';
     this.hint = hint;
     this.facts = facts;
     this.details = details;
+    this.proof = proof;
     this.status = status;
   }
 

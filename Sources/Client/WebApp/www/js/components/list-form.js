@@ -125,10 +125,12 @@ export const listFields = (hint, required, keepsRepeats) => [
 
 /**
  * @param {HTMLFormElement} form
- * @param {import('../client/index.js').Unit[]} assets the chain's, which a title may name
- * @param {string} [sender] whose earlier lists with the form's note this one must not repeat
+ * @param {import('../model/lists/entries.js').AssetList} assets which a title may name
+ * @param {object} [options]
+ * @param {string} [options.sender] whose earlier lists with the form's note this must not repeat
+ * @param {import('../client/index.js').Unit} [options.formAsset]
  */
-export async function chosenList(form, assets, sender) {
+export async function chosenList(form, assets, { sender, formAsset } = {}) {
   const [file] = form.list.files;
   if (!file) return null;
   const picked = ROLES.filter((role) => form[`${role}Column`]?.value);
@@ -139,6 +141,7 @@ export async function chosenList(form, assets, sender) {
     sumDuplicates: Boolean(form.sumDuplicates?.value),
     ignored: String(form.ignored.value).split(',').map(trimInvisible).filter(Boolean),
     isSymbol: symbolTest(assets),
+    formAsset,
   });
   if (!sender || list.table.undecided.length) return list;
   const memo = form.memo?.value.trim() ?? '';

@@ -8,6 +8,7 @@ import {
   listPayments,
   listSummary,
   nativeAsset,
+  provenAssets,
   withShortSymbols,
 } from '../model/lists/entries.js';
 import { Mistake, readScalar } from './forms.js';
@@ -84,14 +85,13 @@ const LISTS = {
 };
 
 /** @type {(page: Fields, form: HTMLFormElement) => Promise<Fields>} */
-async function readList({ id, data, state }, form) {
+async function readList({ id, state }, form) {
   const { noun, rowsMax } = LISTS[id];
-  const list = await chosenList(form, data.assets);
-  if (!list) throw new ListError('no file is chosen');
-  /** @type {any[]} */
-  const all = data.assets;
+  const all = await provenAssets();
   const chosen = id === 'round' && all.find(({ asset }) => `${asset}` === state.typed['0.asset']);
   const assets = [chosen || nativeAsset(), ...all];
+  const list = await chosenList(form, all, { formAsset: assets[0] });
+  if (!list) throw new ListError('no file is chosen');
   const payments = (id === 'round' ? listBids : listPayments)(list, withShortSymbols(assets, all));
   if (payments.length > rowsMax)
     throw new ListError(`a proposal holds at most ${rowsMax} ${noun}; split the list`);

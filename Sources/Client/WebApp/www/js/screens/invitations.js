@@ -5,8 +5,8 @@ import { endedInvitations, invitationURL } from '../model/accounts/invitations.j
 import { openInvitations } from '../model/bulk/guests.js';
 import { BULK_ROWS_MAX, isStarted, rowsOf, savedRuns } from '../model/bulk/journal.js';
 import { provenList } from '../model/light/seal.js';
-import { ASSETS_MAX, listGuests, listSummary } from '../model/lists/entries.js';
-import { gather, get, list } from '../model/node.js';
+import { listGuests, listSummary, provenAssets } from '../model/lists/entries.js';
+import { gather, get } from '../model/node.js';
 import { chain, me, whoText } from '../model/session.js';
 import { loadRecords } from '../model/storage.js';
 import { date, grouped } from '../model/text/format.js';
@@ -61,8 +61,8 @@ export function load({ recall }) {
  * @returns {Promise<import('../model/bulk/guests.js').GuestList>}
  */
 async function guestsIn(typed, element) {
-  const assets = element.list.files.length ? await list('assets', {}, ASSETS_MAX) : [];
-  const members = await chosenList(element, assets, me.address);
+  const assets = element.list.files.length ? await provenAssets() : [];
+  const members = await chosenList(element, assets, { sender: me.address });
   const amount =
     members && !typed.get('amount')
       ? undefined

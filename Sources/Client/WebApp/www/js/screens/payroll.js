@@ -5,14 +5,14 @@ import { rightsOf } from '../model/accounts/authority.js';
 import { openRun } from '../model/bulk/sender.js';
 import { provenStream, unitOf, verified } from '../model/light/seal.js';
 import {
-  ASSETS_MAX,
   listNames,
   listPayments,
   listSummary,
   nativeAsset,
+  provenAssets,
   withShortSymbols,
 } from '../model/lists/entries.js';
-import { list, pageProblem } from '../model/node.js';
+import { pageProblem } from '../model/node.js';
 import { actorFor, me, membershipIn } from '../model/session.js';
 import { loadRecords } from '../model/storage.js';
 import { costNotice } from '../components/costs.js';
@@ -44,8 +44,8 @@ export async function load({ query, data }) {
 
 /** @type {(data: Fields, element: HTMLFormElement) => Promise<void>} */
 async function review({ stream, sender, assets }, element) {
-  const all = await list('assets', {}, ASSETS_MAX);
-  const payees = await chosenList(element, [...assets, ...all], sender);
+  const all = await provenAssets();
+  const payees = await chosenList(element, all, { sender, formAsset: assets[0] });
   if (!payees) return;
   const payments = listPayments(payees, withShortSymbols(assets, all));
   const notes = listSummary(payees, payments, assets, payees.table.nameColumns);

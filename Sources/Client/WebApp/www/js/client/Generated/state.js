@@ -110,6 +110,7 @@ export const keys = {
   asset: stateKey('020001', Asset, bigEndian(8)),
   /** Takes asset. */
   supply: stateKey('020002', bigint, bigEndian(8)),
+  lastAsset: stateKey('050043', u64),
   currentEpoch: stateKey('000001', u64),
   /** Takes epoch. */
   epoch: stateKey('000002', EpochRecord, bigEndian(8)),

@@ -38,6 +38,15 @@ export const asset = async (answer, state) => ({
 
 export const assets = pageOf(asset, 'asset');
 
+/** The last number that was assigned, which the proof of the asset list contains. */
+export const lastAsset = async (state) => Number(await state.amount(keys.lastAsset()));
+
+/** Every asset was absent once, so the proof must not predate the list's `height`. */
+export const closedAsset = (id, height) => async (_, state, header) => {
+  refuseUnless(header.height >= height && !await state.get(keys.asset(id)), 'The asset may exist.');
+  return {};
+};
+
 /** @param {string} name the requested number or symbol */
 export const assetNamed = (name) => (answer, state) => {
   if (/^\d+$/.test(name)) same(`asset ${name} has the number`, answer.asset, BigInt(name));

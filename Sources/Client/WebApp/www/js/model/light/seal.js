@@ -160,6 +160,15 @@ export async function verified(request) {
     'Reload, or use another node.');
 }
 
+/**
+ * Whether `read` accepts the proof of a 404 response. This gives the page no seal.
+ * @type {(path: string, read: Read) => Promise<boolean>}
+ */
+export async function provesAbsence(path, read) {
+  const { proof } = await get(path, { proof: 1 }).catch((problem) => problem);
+  return !await judge({ proof }, read, {});
+}
+
 /** Symbol and decimals of the assets that are checked; they never change. */
 export const units = new Map();
 

@@ -2,6 +2,7 @@
 // of what is understood, or the list is refused.
 
 import { chain } from '../session.js';
+import { bareSymbol } from '../text/format.js';
 import { baseUnits, scanAmount } from './amount.js';
 import { columnProblems, shapeProblems } from './checks.js';
 import { assignColumns } from './columns.js';
@@ -20,6 +21,7 @@ import { sortOutText, sortOutTotals } from './skipping.js';
  * @property {string[]} [ignored]
  * @property {string} [decimalMark] `.` or `,`
  * @property {(title: string) => boolean} [isSymbol] whether a title in lower case names an asset
+ * @property {Unit} [formAsset] the asset that the form already names
  */
 
 /**
@@ -59,15 +61,20 @@ function refusal(problems) {
 }
 
 /**
- * The title `USDC` has the same unit as `Amount (USDC)`. No token can claim a usual title.
+ * Anyone can create a token with the name of somebody's column, so the title `USDC` stands for
+ * `Amount (USDC)` only if the form names that asset. No token can claim a usual title.
  * @type {(table: ReturnType<typeof assignColumns>, options: ListOptions) => string | undefined}
  */
-function amountUnit({ columns, headings, titles }, { isSymbol }) {
+function amountUnit({ columns, headings, titles }, { isSymbol, formAsset = chain }) {
   const at = columns.indexOf('amount');
   if (at < 0) return undefined;
   const title = titles[at].trim().toLowerCase();
   const { unit, meaning } = headings[at];
-  return unit || (meaning !== 'amount' && isSymbol?.(title) ? title : undefined);
+  if (unit || meaning === 'amount' || !isSymbol?.(title)) return unit || undefined;
+  const native = chain.symbol.toLowerCase();
+  if ([native, formAsset.symbol.toLowerCase(), bareSymbol(formAsset)].includes(title)) return title;
+  const choices = [title, native].map((each) => `“Amount (${each.toUpperCase()})”`).join(' or ');
+  throw new ListError(`the amount column’s title could be a token’s symbol; rename it ${choices}`);
 }
 
 export class AccountList {

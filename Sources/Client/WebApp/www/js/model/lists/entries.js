@@ -1,7 +1,9 @@
 // Reads a list as payments, or as people to invite.
 
-import { addressBytes } from '../../client/index.js';
+import { addressBytes, check } from '../../client/index.js';
 import { approvalLabelProblem } from '../governance/governance.js';
+import { proven, provesAbsence, verified } from '../light/seal.js';
+import { list as listAll } from '../node.js';
 import { book, chain } from '../session.js';
 import { bareSymbol, inUnits, ownsBareSymbol } from '../text/format.js';
 import { isAddress, isEmail, readTitle } from './cells.js';
@@ -16,15 +18,43 @@ export const nativeAsset = () => ({ asset: 0, symbol: chain.symbol, decimals: ch
 
 /** The most assets that a screen lists. */
 export const ASSETS_MAX = 500;
+/** The most closed tokens whose absence is verified, with a request each. */
+const GAPS_MAX = 100;
+
+/** @typedef {(Unit & {asset: number})[] & {isPartial?: boolean}} AssetList */
+
+/**
+ * The chain's assets. A node that hides a token could make its symbol look unique or unused, so the
+ * list is partial unless every other number up to the last one is proven absent.
+ * @returns {Promise<AssetList>}
+ */
+export async function provenAssets() {
+  let [last, height] = [0, 0];
+  /** @type {(page: object, state: any, header: any) => Promise<object>} */
+  const read = async (page, state, header) => {
+    last = Math.max(last, await check.lastAsset(state));
+    height = Math.max(height, header.height);
+    return check.assets(page, state, header);
+  };
+  const all = await listAll('assets', {}, ASSETS_MAX, (at, query) =>
+    verified(proven(at, query, read)),
+  );
+  let isPartial = all.length >= ASSETS_MAX || last > all.length + GAPS_MAX;
+  for (let id = 1; id <= last && !isPartial; id += 1) {
+    if (all.some(({ asset }) => asset === id)) continue;
+    isPartial = !(await provesAbsence(`assets/${id}`, check.closedAsset(id, height)));
+  }
+  return Object.assign(all, { isPartial });
+}
 
 /**
  * Tests whether a column's title is an asset's symbol, with or without a user token's number. If
- * the chain has too many assets to list, any unknown title that could be a symbol counts as one.
- * @type {(all: Unit[]) => (title: string) => boolean}
+ * the asset list is partial, any unknown title that could be a symbol counts as one.
+ * @type {(all: AssetList) => (title: string) => boolean}
  */
 export const symbolTest = (all) => (title) =>
   [chain, ...all].some((unit) => [unit.symbol.toLowerCase(), bareSymbol(unit)].includes(title)) ||
-  (all.length >= ASSETS_MAX &&
+  (Boolean(all.isPartial) &&
     /^[a-z][a-z\d]{1,11}(-\d+)?$/.test(title) &&
     readTitle(title).meaning !== 'amount');
 
@@ -32,10 +62,10 @@ export const symbolTest = (all) => (title) =>
  * Lets a list write the user token `usdc-1` as `usdc`, while no other asset has that symbol.
  * @template {Unit & {asset: number}} Asset
  * @param {Asset[]} assets
- * @param {Unit[]} all of the chain's assets, up to `ASSETS_MAX`
+ * @param {AssetList} all
  */
 export function withShortSymbols(assets, all) {
-  if (all.length >= ASSETS_MAX) return assets;
+  if (all.isPartial) return assets;
   const aliases = assets.filter((unit) => ownsBareSymbol(unit, [chain, ...all]));
   return [...assets, ...aliases.map((unit) => ({ ...unit, symbol: bareSymbol(unit) }))];
 }
