@@ -54,26 +54,26 @@ def follows_a_reopened_funding_round(f: Fixture) -> None:
     paid, streamed = (propose(f"round 9alt --csv bids.csv {over}") for over in ("", "--over 1h"))
     won = f"SELECT label FROM approval_options WHERE proposal = {paid} AND won ORDER BY option"
     for number in (paid, streamed):
-        net.output(f"gov vote {number} --for roof,door,gate,bell --from validator1")
+        net.output(f"gov vote {number} --for door,gate,bell --from validator1")
     advance(streamed, "queued")
     f.database.index(API)
-    # The other bids no longer fit, but they qualify, so they can win after the reopening.
-    equal(f.database.execute(won).split(), ["roof", "door"])
+    equal(f.database.execute(won).split(), ["door", "gate", "bell"])
+    # The reopened votes drop the bell. The roof is ticked now, but is not a finalist.
     for number in (paid, streamed):
         net.output(f"gov petition reopen {number} --from validator1")
-        net.output(f"gov vote {number} --for door,gate,bell --from validator1")
+        net.output(f"gov vote {number} --for roof,door,gate --from validator1")
     f.database.index(API)
     check_governance(f.database)
     advance(streamed, "queued")
     f.database.index(API)
-    equal(f.database.execute(won).split(), ["door", "gate", "bell"])
+    equal(f.database.execute(won).split(), ["door", "gate"])
     equal(f.database.rows("TABLE bid_payments"), [])
     advance(streamed, "executed")
     net.output("stream claim 1 --from frank")
     f.database.index(API)
     check_everything(f.database)
 
-    winners = [(label, net.address(name), amount * ALT) for label, name, amount in BIDS[1:]]
+    winners = [(label, net.address(name), amount * ALT) for label, name, amount in BIDS[1:3]]
     found = f.database.rows(
         "SELECT label, recipient, p.amount, stream, streamed_over::text "
         "FROM bid_payments p JOIN approval_options o USING (proposal, option, asset, amount) "

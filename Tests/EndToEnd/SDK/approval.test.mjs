@@ -35,6 +35,8 @@ const FORGED_COUNTS = [
   forged('tally.approval.used', '7'),
   forged('tally.tie', { options: [0, 1], decidedBy: 'order' }),
   forged('tally.ranked', { leader: 1 }),
+  forged('tally.finalists', []),
+  forged('tally.finalists', [0]),
   forged('winners', [1]),
   ({ tally }) => tally.approval.votes.pop(),
 ];
@@ -58,7 +60,7 @@ test('a poll and a funding round are proposed like any other action', async () =
     1,
     `gov.peoplePeriod=1h gov.textPeriod=1h gov.spendSmallPeriod=1h gov.peopleDelay=10m
     gov.textDelay=10m gov.spendSmallDelay=10m gov.executionWindow=2h staking.unbonding=7d
-    consensus.blockInterval=20ms`,
+    gov.petitionPeriod=30m consensus.blockInterval=20ms`,
   );
   const people = await community(chain);
   ({ client, mock, reader, alice, bob, carol, validator, skipTo, refuses } = people);
@@ -221,7 +223,7 @@ test('a receipt without an archive proves the winners, and has no count', async 
 test('a reopened, a cancelled and a failed vote verify too', async () => {
   const { title, actions } = await client.proposal(poll);
   const ids = [];
-  // In the first vote, Ship qualifies but loses the tie, so it can win after the reopening.
+  // In the first vote, Ship qualifies but loses the tie, so it is not a finalist.
   for (const choices of [['Raven', 'Oak', 'Ship'], ['Ship'], ['Raven']]) {
     const id = await alice.propose({ title, actions });
     await skipTo(0, id, 'voting');
@@ -234,9 +236,11 @@ test('a reopened, a cancelled and a failed vote verify too', async () => {
   await skipTo(61, reopened, 'queued');
   await carol.submit([{ type: 'signPetition', proposal: reopened, kind: 'reopen' }]);
   await skipTo(0, reopened, 'voting');
-  await validator.approve(reopened, ['Ship']);
+  await validator.approve(reopened, ['Oak', 'Ship']);
   const { winners, tally } = await client.proposal(reopened);
-  assert.deepEqual([winners, tally.approval.winners], [[0, 1], [2]]);
+  assert.deepEqual([winners, tally.finalists, tally.approval.winners], [[0, 1], [0, 1], [1]]);
+  const others = [undefined, [], [1, 2]].map((each) => forged('tally.finalists', each));
+  await rejects(reopened, ...others, forged('tally.finalists', [1]));
 
   await skipTo(61, reopened, 'queued');
   await skipTo(11, reopened, 'executed');
@@ -246,9 +250,44 @@ test('a reopened, a cancelled and a failed vote verify too', async () => {
     ({ status, winners, unverified }) => [status, winners, unverified.tally.approval.winners],
   );
   assert.deepEqual(results, [
-    ['executed', [2], [2]],
+    ['executed', [1], [1]],
     ['cancelled', undefined, [2]],
     ['rejected', undefined, []],
   ]);
+  const archived = await client.proposal(reopened);
+  assert.deepEqual(
+    [archived.tally.finalists, archived.unverified.tally.finalists],
+    [undefined, [0, 1]],
+  );
+  await rejects(reopened, ...others, forged('tally.finalists', 1));
+});
+
+test('a reopened ranked vote only confirms or drops its winner', async () => {
+  const options = ['Oak', 'Ash'].map((label) => ({ label, actionCount: 0 }));
+  const id = await alice.propose({ title: 'Tree', options });
+  await skipTo(0, id, 'voting');
+  await validator.rank(id, [1, 2, 3]);
+  await skipTo(61, id, 'queued');
+  await carol.submit([{ type: 'signPetition', proposal: id, kind: 'reopen' }]);
+  await skipTo(0, id, 'voting');
+  for (const [ranks, qualified] of [
+    [[3, 1, 2], []],
+    [[2, 1, 3], [0]],
+  ]) {
+    await validator.rank(id, ranks);
+    const { tally, unverified } = await client.proposal(id);
+    assert.deepEqual([tally.finalists, unverified.tally.ranked.qualified], [[0], qualified]);
+    await rejects(
+      id,
+      ...[undefined, [], [1]].map((each) => forged('tally.finalists', each)),
+      forged('tally.ranked.qualified', [...qualified, 1]),
+    );
+  }
+  await skipTo(61, id, 'queued');
+  await skipTo(11, id, 'executed');
+  await chain.skip(61);
+  await until(async () => (await client.proposal(id)).isReceipt);
+  const { winner, tally, unverified } = await client.proposal(id);
+  assert.deepEqual([winner, tally.finalists, unverified.tally.finalists], [0, undefined, [0]]);
   await chain.cli('devnet down');
 });

@@ -91,7 +91,8 @@ def hold_election(
     net.run(f"gov claim {number} --from dave")
     seated = net.get(f"committees/{net.address('board')}")["members"]
     equal({member["account"] for member in seated}, addresses)
-    web.read(net, number, "The winners were seated", "5 of 5 seats filled", "Below the line")
+    standing = "Lost" if "finalists" in net.proposal(election)["tally"] else "Below the line"
+    web.read(net, number, "The winners were seated", "5 of 5 seats filled", standing)
     phones.claim_deposit(net, net.phones["ada"])
     for name in CANDIDATES[1:]:
         equal((name, net.payout(f"gov claim {number}", name)), (name, DEPOSIT * ALT))

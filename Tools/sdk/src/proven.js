@@ -13,7 +13,7 @@ export const PROVEN = {
   Proposal: {
     ...fields(`id title body status proposer contentHash isReceipt actions conditions options
       documents winner winners comments revisions totalPower ratifies suspension vetoCountsAsNo`),
-    tally: { ...fields('yes no abstain veto'), approval: 'untilPruned' },
+    tally: { ...fields('yes no abstain veto'), approval: 'untilPruned', finalists: 'untilPruned' },
     deposit: fields('sum required missing refund'),
   },
 };

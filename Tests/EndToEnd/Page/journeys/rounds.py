@@ -3,24 +3,32 @@
 $SCREENSHOTS may name a directory for pictures of each screen.
 """
 
+import json
+
 from audit import Audit
 from debate import Debate
 from harness.browser import Browser
 from harness.devnet import Devnet
 from harness.expect import equal, wait_for
 from harness.steps import play, step
+from proxy import Proxy
+from selenium.webdriver.support.select import Select
 from story import sign, visit
 
-SETTINGS = ["treasury=2000000alt"] + [
+SETTINGS = ["treasury=2000000alt", "gov.petitionPeriod=1d"] + [
     f"gov.{track}{rule}"
     for track in ("text", "spendSmall", "spendMedium")
     for rule in ("Period=1d", "Confirm=1h", "Delay=1h")
 ]
-ROUND, POLL = 1, 2
+ROUND, POLL, RANKED = 1, 2, 4
 MARKUP = "<img src=x> & <b>roof</b>"
 NAMES = [MARKUP, "A dinghy for the sailing school, with two sets of sails"] + [
     f"Project {number}" for number in range(3, 29)
 ]
+LIST_ASSETS = """
+import('./js/model/lists/entries.js').then(({ provenAssets }) => provenAssets())
+  .then((all) => [all.length, all.isPartial], String).then(arguments[0]);
+"""
 
 
 class Round(Debate):
@@ -99,9 +107,23 @@ class Round(Debate):
         browser.go(f"#/ballots/{ROUND}", "Of which delegated")
         self.compare_export(f"gov votes {ROUND}", f"ballots-{ROUND}.csv")
 
+    def reopen(self, proposal: int, text: str) -> None:
+        self.click("Petition to reopen the vote")
+        self.browser.wait("cannot choose another")
+        self.cli(f"gov petition reopen {proposal} --from validator1")
+        self.browser.go(f"#/proposals/{proposal}", text)
+
+    def reopen_the_round(self) -> None:
+        self.skip_to(ROUND, "queued", "Does not fit the budget")
+        self.reopen(ROUND, "Only the finalists can still win")
+        self.see("round-reopened", "You have ticked 6 of 28")
+        equal(self.browser.text(".candidates").count("Lost"), 23)
+        self.browser.tap("Review vote")
+        self.confirm("round-reopened-review", "(lost)", "Vote recorded")
+
     def pay_the_winners(self) -> None:
         browser = self.browser
-        self.skip_to(ROUND, "queued", "Does not fit the budget")
+        self.skip_to(ROUND, "queued", "Lost")
         browser.go("#/treasury", "Spring projects")
         browser.wait("3,800 ALT")
         self.skip_to(ROUND, "executed", "The treasury funded 5 of 28 bids, with 3,800 ALT")
@@ -139,7 +161,7 @@ class Round(Debate):
         self.see("poll-result", "Below the line")
 
     def offer_a_token(self) -> None:
-        """a column's title names a token, and the winners are paid over time"""
+        """a column's title alone cannot choose a token, and the winners are paid over time"""
         browser = self.browser
         self.cli("token create usdc 900000 --decimals 2 --from alice")
         self.cli(f"send {self.get('treasury')['address']} 900000usdc --from alice")
@@ -148,6 +170,9 @@ class Round(Debate):
         browser.wait("Name column")
         browser.run("document.getElementById('amountColumn').value = 2")
         self.click("Import list")
+        browser.wait("“Amount (USDC)” or “Amount (ALT)”")
+        Select(browser.driver.find_element("id", "0.asset")).select_by_value("1")
+        self.click("Import list")
         browser.wait("totalling 12.5 USDC-1")
         style = "return getComputedStyle(document.querySelector('.note .symbol')).whiteSpace"
         equal(browser.run(style), "nowrap")
@@ -155,6 +180,39 @@ class Round(Debate):
         self.click("Review proposal")
         browser.wait("12.5 USDC-1 over 90 days")
         self.confirm("token-review", "Budget: 20 USDC-1", "Proposal submitted")
+
+    def hide_a_namesake(self) -> None:
+        """a closed token leaves the asset list complete, and a hidden one does not"""
+        self.cli("token create gone 1 --from alice")
+        self.cli("token burn 1gone --from alice")
+        self.cli("token create usdc 1 --from bob")
+        list_assets = self.browser.driver.execute_async_script
+        equal(list_assets(LIST_ASSETS), [3, False])
+
+        def hide(path: str, body: bytes) -> bytes:
+            if not path.startswith("/v1/assets?"):
+                return body
+            page = json.loads(body)
+            equal([each["asset"] for each in page["items"]], [0, 1, 3])
+            return json.dumps(page | {"items": page["items"][:-1]}).encode()
+
+        with Proxy(self.net.node, hide) as page:
+            self.browser.allowed.add(page.host)
+            self.browser.open(f"{page.address}/#/proposals", "Audits")
+            equal(list_assets(LIST_ASSETS), [2, True])
+            self.browser.leave()
+        self.browser.driver.get_log("browser")  # The closed token's proof comes with a 404.
+
+    def reopen_a_ranked_vote(self) -> None:
+        self.cli("gov propose choice Tree --option Oak --option Ash --from alice")
+        wait_for("the vote", lambda: self.get(f"gov/proposals/{RANKED}")["status"] == "voting")
+        self.cli(f"gov vote {RANKED} --rank Oak,Ash,none --from validator1")
+        self.skip_to(RANKED, "queued", "Winner")
+        self.reopen(RANKED, "Only the finalist, “Oak”, can still win")
+        self.cli(f"gov vote {RANKED} --rank Ash,none,Oak --from validator1")
+        self.browser.wait("No option qualifies")
+        self.see("ranked-reopened", "Lost")
+        self.skip_to(RANKED, "rejected", "The proposal did not pass")
 
     def read_the_archive(self) -> None:
         self.skip_to(ROUND, "executed", "Archived proposal", days=91)
@@ -180,9 +238,9 @@ class Round(Debate):
 def tell() -> None:
     with visit(*SETTINGS, rules="dev") as (browser, net):
         story = Round(browser, net)
-        funding = story.propose_the_round, story.revise_the_draft, story.vote, story.pay_the_winners
-        others = story.hold_a_poll, story.offer_a_token, story.read_the_archive, story.try_the_demo
-        play((*funding, *others))
+        play((story.propose_the_round, story.revise_the_draft, story.vote, story.reopen_the_round))
+        play((story.pay_the_winners, story.hold_a_poll, story.offer_a_token, story.hide_a_namesake))
+        play((story.reopen_a_ranked_vote, story.read_the_archive, story.try_the_demo))
         equal(story.audit.faults, [])
     step("done")
 

@@ -11,15 +11,20 @@ const rules = { quorum: percent(20), approve: percent(60), minYes: percent(8) };
 const poll = (winners) => ({ options: Array(3), winners });
 
 /** Of a total power of 1,000. */
-function count(action, votes, { yes, no = 0, abstain = 0, veto = 0 }) {
+function count(action, votes, { yes, no = 0, abstain = 0, veto = 0, finalists }) {
   const tally = { yes: BigInt(yes), no: BigInt(no), abstain: BigInt(abstain), veto: BigInt(veto) };
   const contest = contestOf(action, votes.length);
-  return countApproval({ tally, rules, totalPower: 1000n }, contest, votes.map(BigInt));
+  return countApproval({ tally, rules, totalPower: 1000n, finalists }, contest, votes.map(BigInt));
 }
 
 test('an option needs more than its share of all ballots that do not abstain', () => {
   const { needed, qualified } = count(poll(3), [300, 301, 0], { yes: 400, no: 100, abstain: 99 });
   assert.deepEqual([needed, qualified], [301n, [1]]);
+});
+
+test('only finalists qualify, and they still need the votes', () => {
+  const winners = (finalists) => count(poll(1), [400, 300, 0], { yes: 400, finalists }).winners;
+  assert.deepEqual([undefined, [1], [2], []].map(winners), [[0], [1], [], []]);
 });
 
 test('Minimum Yes applies to each option', () => {

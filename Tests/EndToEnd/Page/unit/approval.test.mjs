@@ -106,28 +106,25 @@ test('a ballot may tick more than the seats, and is warned of fewer', () => {
   );
 });
 
-test('a reopened vote takes ticks only for winners and options that still qualify', async () => {
-  const { lostProblem } = await module('model/governance/governance');
+test('a ballot can tick a bid that is not a finalist, but the bid has lost', async () => {
   const { approvalForm } = await module('components/ballot-forms');
-  const reopened = round({ winners: [1] });
-  assert.equal(lostProblem(reopened, [0, 1]), undefined);
-  assert.match(lostProblem(reopened, [0, 2]), /cannot bring back bid 3/);
-  assert.equal(lostProblem(round({ winners: [2] }), [2]), undefined);
-  assert.equal(lostProblem(round(), [2]), undefined);
-
+  const withFinalists = (finalists) => {
+    const proposal = round();
+    Object.assign(proposal.tally.approval, { qualified: finalists, winners: finalists });
+    return { ...proposal, tally: { ...proposal.tally, finalists } };
+  };
   globalThis.sessionStorage = { getItem: () => null };
   const weight = { ballot: { approved: [0, 2] } };
   const form = (proposal) =>
-    approvalForm({ data: { proposal, weight }, state: {}, query: new Map() });
-  const disabled = (value) =>
-    Array.isArray(value)
-      ? value.flatMap(disabled)
-      : (value?.values ?? []).flatMap((each, at) =>
-          value.strings[at].endsWith('?disabled="') ? each : disabled(each),
-        );
-  assert.deepEqual(disabled(form(reopened)), [false, false, true]);
-  assert.match(mainText(form(reopened)), /Party.*Cannot be ticked.*ticked 1 of 3/);
-  assert.match(mainText(form(round())), /ticked 2 of 3/);
+    mainText(approvalForm({ data: { proposal, weight }, state: {}, query: new Map() }));
+  const reopened = withFinalists([1]);
+  assert.match(form(reopened), /Only the finalists.*Roof.*Lost.*Pier.*winner.*Lost.*ticked 2 of 3/);
+  assert.doesNotMatch(form(round()), /finalist|Lost/);
+  assert.match(mainText(approvalRows([0, 1], reopened)), /Roof.*\(lost\).*Pier[^(]*$/);
+  assert.equal(verdict(reopened).lines[1].share, '1');
+  assert.match(form(withFinalists([])), /cannot pass/);
+  assert.equal(verdict(withFinalists([])).brief, 'Cannot pass');
+  assert.equal(fewTicksWarning({ ...election(), tally: reopened.tally }, 1), false);
 });
 
 test('a failed election’s leaders need not have qualified, but need a vote', () => {

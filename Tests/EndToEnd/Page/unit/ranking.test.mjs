@@ -163,6 +163,32 @@ test('the count drops unqualified options, then breaks cycles and ties', () => {
   assert.equal(leader('041', '401', '880'), undefined);
 });
 
+test('only a finalist can lead, and the tally follows it even if it fails', () => {
+  const vote = { rules: proposal.rules, totalPower: 9n, tally: { abstain: 0n, veto: 0n } };
+  const matrix = ['0099', '9098', '0000', '0190'].map((row) => [...row].map(BigInt));
+  const count = (finalists) => Object.values(ranking.countRanked({ ...vote, finalists }, matrix));
+  assert.deepEqual(count(), [[0, 1], 1, 1]);
+  assert.deepEqual(count([0]), [[0], 0, 0]);
+  assert.deepEqual(count([2]), [[], 2, undefined]);
+  assert.deepEqual(count([]), [[], 0, undefined]);
+});
+
+test('without finalists, no screen claims that a passing tally passes', async () => {
+  const { verdict } = await module('model/governance/tally');
+  const { rankingForm } = await module('components/ballot-forms');
+  const { headsOf, rankedResults } = await module('components/results');
+  const ranked = { matrix: proposal.tally.ranked.matrix, qualified: [] };
+  const tally = { ...proposal.tally, ranked, passing: false, secondCall: undefined };
+  const open = { ...proposal, status: 'voting', tally };
+  assert.equal(verdict(open).brief, 'Passing');
+  tally.finalists = [];
+  assert.match(mainText(proposalList([open])), /Cannot pass/);
+  const data = { proposal: open, weight: { power: '1' } };
+  assert.match(mainText(rankingForm({ data, state: {}, query: new Map() })), /cannot pass/);
+  const text = mainText(rankedResults(data, '', headsOf(data)));
+  assert.equal(text.match(/Lost/g).length, proposal.options.length);
+});
+
 test('a preview replaces the earlier ballot or the representative’s', () => {
   const [ballot] = recorded('votes').items;
   const { power, ranks, weights } = ballot;

@@ -227,7 +227,8 @@ export const stakeHolding = both((writer, value) => holdings(writer, value), (re
 export const rankedTally = { read(reader) {
   const size = { length: list(optional(u8)).read(reader).length + 1 };
   const matrix = Array.from(size, () => Array.from(size, () => reader.u64()));
-  return { matrix, leader: reader.optional(u8.read), hasChangedWinner: bool.read(reader) };
+  const [leader, flags] = [reader.optional(u8.read), reader.u8()];
+  return { matrix, leader, finalists: flags & 2 ? { options: reader.list(u8.read) } : null };
 } };
 
 /** By tag. The four remaining kinds of `FactValue` end with a string. */

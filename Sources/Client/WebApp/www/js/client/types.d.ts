@@ -265,6 +265,8 @@ export interface Vote {
   rules: Rules;
   allowsSecondCall?: boolean;
   isSecondCall?: boolean;
+  /** Once fixed, the indexes of the only options that can win. */
+  finalists?: number[];
 }
 
 export interface Election {

@@ -3,11 +3,12 @@
 
 import { rankedResult, rejectingRest } from '../client/index.js';
 import {
+  NO_FINALISTS,
   approvalProblem,
   choiceNoun,
   choicesOf,
   fewTicksWarning,
-  hasLost,
+  hasNoFinalists,
 } from '../model/governance/governance.js';
 import { chain } from '../model/session.js';
 import { html } from './dom.js';
@@ -55,6 +56,20 @@ function preview({ proposal, weight }, ranks) {
     rankingRows(ranks, proposal).map(([name, value]) => paragraph([bold(`${name}: `), value])),
     soft(['With this vote, ', outcome, '.']),
   ];
+}
+
+/** @param {Fields} proposal */
+function finalistsNotice(proposal) {
+  const { finalists, ranked } = proposal.tally;
+  if (!finalists) return null;
+  if (hasNoFinalists(proposal)) return note('care', 'alert', NO_FINALISTS);
+  const text = ranked
+    ? [
+        ['Only the finalist, ', userText(proposal.options[finalists[0]].label), ', can still win'],
+        ': to defeat it, choose Reject, which ranks None above it.',
+      ]
+    : `Only the finalists can still win: every other ${choiceNoun(proposal)} is marked “Lost”.`;
+  return note('care', 'alert', text);
 }
 
 /** @type {(page: Fields, places: number[]) => unknown} */
@@ -109,7 +124,8 @@ export function rankingForm(page) {
   });
   const rejectAll = link(reviewPath(blank), 'Reject all', 'button plain no');
   // Without `novalidate`, an error that another menu has fixed would still block the form.
-  return html`<form class="stack" novalidate @submit="${submit}">${rankMenus(page, places)}
+  return html`<form class="stack" novalidate @submit="${submit}">
+    ${finalistsNotice(data.proposal)}${rankMenus(page, places)}
     <div class="preview" aria-live="polite">${!isBlank && preview(data, ranksOf(places))}</div>
     <button class="button">Review vote</button></form>
     ${voteLinks(page, ['abstain', 'veto'], rejectAll)}`;
@@ -127,8 +143,6 @@ export function rankingForm(page) {
  * @property {(ticked: number[]) => string} path of the review
  */
 
-const LOST = 'Cannot be ticked: a reopened vote takes only winners and those that still qualify.';
-
 /** @param {Fields} page */
 const storageKey = ({ data }) => `ticks.${data.proposal.contentHash}.${data.voter}`;
 
@@ -137,10 +151,8 @@ const storageKey = ({ data }) => `ticks.${data.proposal.contentHash}.${data.vote
  * @type {(page: Fields) => number[]}
  */
 function ticksOf(page) {
-  const { proposal, weight } = page.data;
   const saved = page.state.ticked ?? JSON.parse(sessionStorage.getItem(storageKey(page)) ?? 'null');
-  const ticked = [...(saved ?? weight.ballot?.approved ?? [])];
-  return ticked.filter((index) => !hasLost(proposal, index));
+  return [...(saved ?? page.data.weight.ballot?.approved ?? [])];
 }
 
 /** @type {(page: Fields, list: Checklist, index: number) => unknown} */
@@ -157,12 +169,9 @@ function checkbox(page, { support }, index) {
   const { chart, text } = support(index);
   // A link inside the label would take a tap that was meant for the box.
   const bid = bidText(proposal, index, (address) => whoAt(address, null));
-  const isLost = hasLost(proposal, index);
   return html`<div class="answers"><label><input type="checkbox" name="tick${index}"
-      ?disabled="${isLost}"
       .checked="${ticksOf(page).includes(index)}" @change="${toggle}">${choiceName(proposal, index)}
-      ${bid && html`<small class="bid">${bid}</small>`}${chart}<small>${text}</small>
-      ${isLost && html`<small>${LOST}</small>`}</label>
+      ${bid && html`<small class="bid">${bid}</small>`}${chart}<small>${text}</small></label>
     ${statementOf(choicesOf(proposal)?.[index] ?? {})}</div>`;
 }
 
@@ -176,9 +185,7 @@ export function checklist(page, list) {
   const ticked = ticksOf(page);
   const submit = reading(() => {
     const problem = list.problem(ticked);
-    // A disabled box cannot show the mistake.
-    const first = choicesOf(proposal)?.findIndex((_, index) => !hasLost(proposal, index));
-    if (problem) throw new Mistake(`tick${ticked.at(-1) ?? first}`, problem);
+    if (problem) throw new Mistake(`tick${ticked.at(-1) ?? 0}`, problem);
     location.hash = `#/${list.path(ticked)}`;
   });
   const boxes = choicesOf(proposal)?.map((_, index) => checkbox(page, list, index)) ?? [];
@@ -186,7 +193,7 @@ export function checklist(page, list) {
   const no = proposal.election
     ? 'to seat nobody. Any sitting members then stay'
     : `to reject every ${choiceNoun(proposal)}`;
-  return html`<form class="stack" novalidate @submit="${submit}">
+  return html`<form class="stack" novalidate @submit="${submit}">${finalistsNotice(proposal)}
       <fieldset class="candidates"><legend>${list.legend}</legend>${small(list.help)}${boxes}
       </fieldset>
       <div class="preview stack" aria-live="polite">

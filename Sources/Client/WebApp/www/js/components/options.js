@@ -5,6 +5,7 @@ import {
   candidateIdentity,
   choiceCount,
   choicesOf,
+  hasLost,
   isLive,
   roundOf,
 } from '../model/governance/governance.js';
@@ -212,7 +213,7 @@ export function approvalRows(approved, proposal) {
   return [
     [
       'You accept',
-      approved.map((index) => paragraph(line(index), 'small')),
+      approved.map((at) => paragraph([line(at), hasLost(proposal, at) && ' (lost)'], 'small')),
       rest > 0 && `This counts as No on the ${choiceCount(proposal, rest)} that you did not tick.`,
     ],
   ];

@@ -5,9 +5,10 @@ import { hasOversight, hasPart, hasRule, isRanked, rankedResult, winnerOf }
 import { chainNow } from '../model/clock.js';
 import { capital, date, duration, exact, grouped, left, part, ratioPercent }
   from '../model/text/format.js';
-import { approvalPollOf, canCastBallot, choiceCount, expectsSecondCall, hasVacancyFilledBy,
-  isCharterPoll, isLive, isRatification, isSeating, isSuspension, needsRatification, outflowWaitEnd,
-  petitionNeeded, roundOf, seatsOf } from '../model/governance/governance.js';
+import { NO_FINALISTS, approvalPollOf, canCastBallot, choiceCount, expectsSecondCall,
+  hasNoFinalists, hasVacancyFilledBy, isCharterPoll, isLive, isRatification, isSeating,
+  isSuspension, needsRatification, outflowWaitEnd, petitionNeeded, roundOf, seatsOf }
+  from '../model/governance/governance.js';
 import { shownUnit } from '../model/light/seal.js';
 import { get, list } from '../model/node.js';
 import { accounts, chain, me } from '../model/session.js';
@@ -347,7 +348,7 @@ export function leaderText(proposal) {
   const leader = options[expectsSecondCall(tally) ? rankedResult(proposal).best
     : tally.ranked.leader];
   return leader ? [userText(leader.label), ` is leading${tally.tie ? ' by the tie-break' : ''}.`]
-    : 'No option qualifies yet.';
+    : hasNoFinalists(proposal) ? NO_FINALISTS : 'No option qualifies yet.';
 }
 
 /**

@@ -1,7 +1,7 @@
 // A vote's results: the Yes/No bar, thresholds, ties, and a ranked or approval vote's options.
 
 import { hasPart, isRanked, rankedResult, rankedTie, winnerOf } from '../client/index.js';
-import { choiceNoun, choicesOf, isLive, roundOf } from '../model/governance/governance.js';
+import { choiceNoun, choicesOf, hasLost, isLive, roundOf } from '../model/governance/governance.js';
 import {
   SIDES,
   firstPreferences,
@@ -201,9 +201,10 @@ function supportRow(proposal, { matrix, qualified, leader }, heads, split, index
   const [yes, no] = [matrix[index][none], matrix[none][index]];
   const { votes, lines, failing } = verdict({ ...proposal, tally: { ...proposal.tally, yes, no } });
   const first = winnerOf(proposal) === index ? 'Winner' : 'Leader';
+  const shortfall = hasLost(proposal, index) ? 'Lost' : SHORTFALLS[failing?.id];
   const status = qualified.includes(index)
     ? [icon('check'), ' ', index === leader ? bold(first) : 'Qualified']
-    : [icon('ring'), ' ', SHORTFALLS[failing?.id] ?? 'Not qualified'];
+    : [icon('ring'), ' ', shortfall ?? 'Not qualified'];
   /** @type {(verb: string, stake: bigint, voters: number) => unknown} */
   const support = (verb, stake, voters) =>
     small(
@@ -311,6 +312,7 @@ function standing(proposal, index) {
   if (candidate?.seated || (isStanding(proposal) && winners?.includes(index)))
     return [icon('check', 'good'), ' ', bold(texts[status] ?? 'Projected winner')];
   if (!votes) return isLive(proposal) ? `Deposit: ${chain.exact(candidate.deposit)}` : texts.lost;
+  if (hasLost(proposal, index)) return 'Lost';
   if (BigInt(votes[index]) < BigInt(needed)) return 'Below the line';
   return isStanding(proposal) && winners.length > 0 ? texts.full : 'Reaches the line';
 }

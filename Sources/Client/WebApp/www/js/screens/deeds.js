@@ -9,8 +9,7 @@ import { learnKeys } from '../model/accounts/authority.js';
 import { asTyped, capital, date, inUnits, ratioPercent } from '../model/text/format.js';
 import { REFUNDS_MAX, approvalProblem, candidateIdentity, candidateRefund, choiceCount, choicesOf,
   commentCharge, depositRefund, fewTicksWarning, futureVotes, isCumulative, isSuspension,
-  lostProblem, petitionNeeded, spreadWarning, withdrawalCost }
-  from '../model/governance/governance.js';
+  petitionNeeded, spreadWarning, withdrawalCost } from '../model/governance/governance.js';
 import { loadSuspended, provenProposal, provenWeight } from '../model/governance/proposals.js';
 import { learnCode, unitOf, verified } from '../model/light/seal.js';
 import { get, list, pageProblem } from '../model/node.js';
@@ -375,7 +374,7 @@ export const tick = about('castApproval', async (proposal, { id, as, for: text =
   const approved = text.split(',')
     .map((each) => Number(parseQuery('ballot', each, parseInteger)) - 1)
     .sort((one, other) => one - other);
-  const problem = approvalProblem(proposal, approved) ?? lostProblem(proposal, approved);
+  const problem = approvalProblem(proposal, approved);
   if (problem) throw pageProblem('ballot', 'The ballot in this link is invalid.', problem);
   const { election } = proposal;
   const fields =
@@ -514,6 +513,9 @@ export const petition = about('signPetition', async (proposal, { kind }) => ({
     `${chain.exact(proposal.petitions[kind].power)} has signed so far. Only your own stake counts.`],
   kind === 'reopen' && proposal.election?.ratification
     && ['Effect', 'The winners are seated only if a Yes/No vote on them passes.'],
+  kind === 'reopen' && hasRule(chain, 'hasFinalists')
+    && (proposal.tally.approval || isRanked(proposal))
+    && ['Effect', 'The reopened vote can confirm or drop a winner, but cannot choose another.'],
   await signatureRow(proposal.id)],
   after: [['Irreversible', 'Your signature is permanently public.']],
   command: `gov petition ${kind} ${proposal.id}`, done: 'Petition signed',

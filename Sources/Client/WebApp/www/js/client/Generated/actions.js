@@ -57,6 +57,7 @@ export const RULES = {
   protectsCommitteeFunds: 5,
   servesReceiptProofs: 5,
   hasApprovalVotes: 7,
+  hasFinalists: 7,
   needsQuorumToPay: 7,
   defersEverySpend: 7,
   delaysEarlyMotions: 7,

@@ -87,10 +87,11 @@ export function contestOf(action, candidateCount) {
  * @param {Contest} contest
  * @param {bigint[]} votes the power that approves each option
  */
-export function countApproval({ tally, totalPower, rules }, contest, votes) {
+export function countApproval({ tally, totalPower, rules, finalists }, contest, votes) {
   const { costs, capacity, winnersMin } = contest;
   const all = [...votes.keys()];
   const qualified = all.filter((index) => {
+    if (finalists && !finalists.includes(index)) return false;
     // A ballot that approves only other options is a No on this one.
     const alone = { ...tally, yes: votes[index], no: tally.no + tally.yes - votes[index] };
     return countVote({ tally: alone, totalPower, rules }).passing;

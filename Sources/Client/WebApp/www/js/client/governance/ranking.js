@@ -108,14 +108,15 @@ function schulzeWinners(matrix, candidates) {
 }
 
 /**
- * Counts as the ledger does. `best` is the leader or, without one, the option with most support.
+ * Counts as the ledger does. `best` is the leader, or else the finalist, or else the option with
+ * most support.
  * @param {import('../types.js').Vote} vote
  * @param {bigint[][]} matrix the power that prefers the row to the column
  */
 export function countRanked(vote, matrix) {
   const none = matrix.length - 1;
-  const all = [...Array(none).keys()];
-  const qualified = all.filter((index) => {
+  const all = vote.finalists?.length ? vote.finalists : [...Array(none).keys()];
+  const qualified = (vote.finalists ?? all).filter((index) => {
     const tally = { ...vote.tally, yes: matrix[index][none], no: matrix[none][index] };
     return countVote({ ...vote, tally }).passing;
   });
@@ -155,6 +156,7 @@ export function rankedResult({ tally, rules, totalPower }, preview) {
     totalPower: BigInt(totalPower ?? 0),
     allowsSecondCall: Boolean(tally.secondCall),
     isSecondCall: tally.secondCall?.started,
+    finalists: tally.finalists,
   };
   return { matrix, ...countRanked(vote, matrix) };
 }

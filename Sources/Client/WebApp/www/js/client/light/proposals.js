@@ -63,6 +63,7 @@ export async function provenProposal(id, state) {
       isSecondCall: Boolean(vote.flags & 4),
       isEmergency: Boolean(vote.flags & 8),
       countsVetoAsNo: Boolean(vote.flags & 64),
+      finalists: (vote.approval ?? vote.ranked)?.finalists?.options,
     },
   };
 }
@@ -133,8 +134,9 @@ async function contentOf(response, { id, status, vote, outcome, contentHash }, s
 }
 
 /**
- * A receipt proves the totals and the winners, but neither the rules nor each option's votes. Those
- * come from the node's archive, and must lead to the same result, as in `ArchivedProposal.matches`.
+ * A receipt proves the totals and the winners, but not the rules, the finalists or each option's
+ * votes. Those come from the node's archive, and must lead to the same result, as in
+ * `ArchivedProposal.matches`.
  * @type {(response: Fields, stored: Fields, action: Fields, state: State) => Promise<Count>}
  */
 async function archivedCount({ tally, rules }, stored, action, state) {
@@ -144,7 +146,8 @@ async function archivedCount({ tally, rules }, stored, action, state) {
   same(`the number of options in proposal ${id} is`, said.length, contest.costs.length);
   const isPossible = said.every((each) => /^\d+$/.test(each) && BigInt(each) <= outcome.tally.yes);
   refuseUnless(isPossible, 'An archived option has more votes than the proof allows.');
-  const count = countApproval({ ...outcome, rules }, contest, said.map(BigInt));
+  const vote = { ...outcome, rules, finalists: tally.finalists };
+  const count = countApproval(vote, contest, said.map(BigInt));
   // A cancelled vote may have run on since it last closed.
   if (status !== 'cancelled')
     same(`the winning indexes of proposal ${id} are`, `[${count.winners}]`, `[${winners}]`);
@@ -174,6 +177,7 @@ function tallyOf({ status, vote, outcome }, count) {
     ...byAnswer((/** @type {string} */ each) => (vote ?? outcome)?.tally[each] ?? 0n),
     ...unverified('cast quorum approve minYes vetoed'),
     approval: count && approval,
+    finalists: outcome ? UNVERIFIED : vote?.finalists,
     tie: unlessApproval,
   };
   if (outcome) {

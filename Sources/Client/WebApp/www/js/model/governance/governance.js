@@ -466,25 +466,23 @@ export function approvalProblem(proposal, approved) {
 }
 
 /**
- * A reopened vote takes ticks only for its earlier winners and for options that still qualify.
+ * Once a ranked or approval vote has finalists, no other option can win.
  * @type {(proposal: Fields, index: number) => boolean}
  */
-export const hasLost = ({ status, winners, tally }, index) =>
-  status === 'voting' &&
-  winners?.length > 0 &&
-  !winners.includes(index) &&
-  !tally.approval?.qualified.includes(index);
+export const hasLost = ({ tally }, index) => tally?.finalists?.includes(index) === false;
 
-/** @type {(proposal: Fields, approved: number[]) => string | undefined} */
-export function lostProblem(proposal, approved) {
-  const lost = approved.find((index) => hasLost(proposal, index));
-  if (lost === undefined) return undefined;
-  return `A reopened vote cannot bring back ${choiceNoun(proposal)} ${lost + 1}, which has lost.`;
-}
+/**
+ * Nothing led when the finalists were fixed, so no tally can pass the vote.
+ * @param {Fields} proposal
+ */
+export const hasNoFinalists = ({ tally }) => tally.finalists?.length === 0;
+
+export const NO_FINALISTS = 'This vote cannot pass: it is too late for a new winner.';
 
 /** @type {(proposal: Fields, count: number) => string | false} */
-export const fewTicksWarning = ({ election }, count) =>
+export const fewTicksWarning = ({ election, tally }, count) =>
   Boolean(election) &&
+  !tally.finalists &&
   count < Math.min(election.seats, election.candidates.length) &&
   `You tick ${count} for ${election.seats} seats, and vote against everyone else. Tick everyone you
   accept, or seats may stay empty.`;

@@ -3,7 +3,8 @@
 
 import { answers, byAnswer, countElection, countVote } from '../../client/index.js';
 import { capital, percent, ratioPercent } from '../text/format.js';
-import { choiceCount, choiceNoun, expectsSecondCall } from './governance.js';
+import { NO_FINALISTS, choiceCount, choiceNoun, expectsSecondCall, hasLost, hasNoFinalists }
+  from './governance.js';
 import { chain } from '../session.js';
 
 /** The answers that approval is measured against. */
@@ -40,12 +41,13 @@ function tallyWith({ tally, vetoCountsAsNo }, weight, answer) {
  */
 function optionsLine(proposal) {
   const { votes, needed } = proposal.tally.approval;
-  const count = [...votes].filter((each) => BigInt(each) >= BigInt(needed)).length;
+  const running = [...votes].filter((_, index) => !hasLost(proposal, index));
+  const count = running.filter((each) => BigInt(each) >= BigInt(needed)).length;
   const least = proposal.election?.threshold ?? 1;
   return {
     id: 'options', name: 'At the line', isMet: count >= least, share: `${count}`,
-    of: choiceCount(proposal, votes.length), threshold: `${least} required`,
-    state: `${least - count} short`,
+    of: choiceCount(proposal, running.length) + (proposal.tally.finalists ? ' that can win' : ''),
+    threshold: `${least} required`, state: `${least - count} short`,
   };
 }
 
@@ -113,6 +115,12 @@ export function verdict(proposal, weight, given) {
     return { votes, lines, failing, brief: 'Second call expected', fact: given
       ? `With your ${capital(given)} vote, it would pass at a second call unless opposed.`
       : 'Will pass at a second call unless opposed.' };
+  }
+  if (hasNoFinalists(proposal)) {
+    const line = { id: 'finalists', name: 'Finalists', isMet: false, share: 'none',
+      of: `the ${choiceNoun(proposal)}s`, threshold: '1 required', state: 'Too late for a winner' };
+    return { votes, lines: [...lines, line], failing: line, isReduced, fact: NO_FINALISTS,
+      brief: 'Cannot pass' };
   }
   const hasVotes = answers.some((answer) => votes[answer]);
   const facts = {
