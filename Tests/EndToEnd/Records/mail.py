@@ -6,10 +6,12 @@ import json
 import logging
 import ssl
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
+from typing import TypeVar
 
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
+from harness.api import Json
 from harness.dao import DAO
 from harness.expect import equal
 from harness.nginx import self_sign
@@ -21,6 +23,9 @@ from notifications import replay, webhook
 PASSWORD = "p@ss: wörd"
 OK, DISCONNECT = "250 OK", ""
 HEADERS = "From To Subject Date Message-ID MIME-Version Content-Type Content-Transfer-Encoding"
+PAUSE_SECONDS = 30 * 60
+
+Box = TypeVar("Box", bound="Mailbox")
 
 logging.getLogger("mail.log").disabled = True  # Failed handshakes are intended.
 
@@ -28,7 +33,7 @@ logging.getLogger("mail.log").disabled = True  # Failed handshakes are intended.
 class Mailbox:
     """Answers each message with the next of the given replies, and then with OK."""
 
-    def __init__(self, replies: tuple[str, ...]) -> None:
+    def __init__(self, *replies: str) -> None:
         self.replies = iter(replies)
         self.messages, self.logins = [], []
         self.command = self.recipient = ""
@@ -59,14 +64,20 @@ class Mailbox:
         return [each.get_content().replace("\u200b", "").strip() for each in self.messages]
 
 
+def mailbox(
+    net: DAO, *replies: str, tls: str | None = "STARTTLS"
+) -> AbstractContextManager[Mailbox]:
+    return mail_server(net, Mailbox(*replies), tls)
+
+
 @contextmanager
-def mailbox(net: DAO, *replies: str, tls: str | None = "STARTTLS") -> Iterator[Mailbox]:
+def mail_server(net: DAO, box: Box, tls: str | None = "STARTTLS") -> Iterator[Box]:
     self_sign(net.directory)
     net.environment["SSL_CERT_FILE"] = str(net.directory / "tls.pem")
     (net.directory / "password").write_text(f"\ufeff{PASSWORD}\r\n")
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(net.directory / "tls.pem", net.directory / "tls.key")
-    box, port = Mailbox(replies), new_port()
+    port = new_port()
     box.recipient = f"members-{port}@example.org"
     box.command = (
         f"notify --smtp {'smtps' if tls == 'TLS' else 'smtp'}://127.0.0.1:{port} --smtp-user dao "
@@ -90,11 +101,28 @@ def mailbox(net: DAO, *replies: str, tls: str | None = "STARTTLS") -> Iterator[M
         server.stop()
 
 
+@contextmanager
+def saved_progress(net: DAO) -> Iterator[Json]:
+    """Edits the progress file of the latest run."""
+    file = max(net.directory.glob(".althing/*/notify/*.json"), key=lambda f: f.stat().st_mtime_ns)
+    progress = json.loads(file.read_text())
+    yield progress
+    file.write_text(json.dumps(progress))
+
+
+def age_the_queue(net: DAO, seconds: int = PAUSE_SECONDS) -> None:
+    with saved_progress(net) as progress:
+        for message in progress["deferred"]:
+            if "failedAt" in message:
+                message["failedAt"] -= seconds
+
+
 def send_a_test_message(net: DAO) -> None:
     for tls, flag in (("TLS", ""), ("STARTTLS", ""), (None, "--smtp-plaintext")):
         with mailbox(net, tls=tls) as box, webhook() as hook:
             net.run(f"{box.command} {hook.command.removeprefix('notify')} {flag} --test")
         equal((hook.field("type"), hook.texts()), (["test"], box.texts()))
+        equal(box.messages[0]["To"], box.recipient)
 
 
 def keep_titles_out_of_headers(net: DAO) -> None:
@@ -128,6 +156,7 @@ def deliver_at_least_once(net: DAO) -> None:
 
 
 def defer_one_recipient(net: DAO) -> None:
+    expected = replay(net, "").texts()
     with mailbox(net) as box:
         command = f"{box.command} --mail-to {box.other} --since 0 --once"
         box.other_reply = "452 Mailbox full"
@@ -135,11 +164,14 @@ def defer_one_recipient(net: DAO) -> None:
         box.messages.clear()
         for _ in range(2):
             net.run(command)
-        equal((box.texts(), box.other_messages), (replay(net, "").texts(), []))
+        equal((box.texts(), box.other_messages), (expected, []))
         for refusal in ("530 Authentication required", "550 relay not permitted"):
-            box.other_reply = refusal
+            box.other_reply, box.logins = refusal, []
+            age_the_queue(net)
             net.run(command)
+            equal(len(box.logins), 1)
         box.other_reply, box.logins = OK, []
+        age_the_queue(net)
         (net.directory / "password").write_text("wrong")
         net.expect_error(command, "535")
         equal(len(box.logins), 1)
@@ -155,12 +187,10 @@ def drop_expired_mail(net: DAO) -> None:
         command = f"{box.command} --mail-to {box.other} --since 0 --once"
         box.other_reply = "452 Mailbox full"
         net.run(command)
-        files = net.directory.glob(".althing/*/notify/*.json")
-        (file,) = [each for each in files if box.recipient in each.read_text()]
-        progress = json.loads(file.read_text())
-        progress["deferred"][0]["expiry"] = 0
-        file.write_text(json.dumps(progress))
+        with saved_progress(net) as progress:
+            progress["deferred"][0]["expiry"] = 0
         net.run(command)
+        age_the_queue(net)
         box.other_reply = OK
         net.run(command)
     late = [email.message_from_bytes(each)["Message-ID"] for each in box.other_messages]

@@ -6,6 +6,7 @@ restored from a backup. Validator 4 is jailed, and later exceeds its archive bud
 
 import approvals
 import archive
+import bulk_mail
 import committees
 import community
 import feeds
@@ -15,6 +16,7 @@ import minutes
 import moments
 import notifications
 import oversight
+import programs
 import reports
 import statements
 from harness.dao import DAO
@@ -101,8 +103,25 @@ APPROVAL_CHAPTERS = (
     approvals.report_a_poll,
     approvals.fetch_them_from_a_peer,
 )
+# These have a chain with exactly two notifications.
+DELIVERY_CHAPTERS = (
+    programs.launch,
+    programs.pipe_titles_as_text,
+    programs.retry_a_failed_program,
+    programs.stop_without_a_program,
+    programs.accept_a_program_that_reads_nothing,
+    programs.reach_chats_through_apprise,
+    bulk_mail.stay_within_recipient_limits,
+    bulk_mail.isolate_a_full_mailbox,
+    bulk_mail.defer_the_rest_after_a_failure,
+    bulk_mail.drop_mail_to_an_unknown_mailbox,
+    bulk_mail.save_the_back_off,
+    bulk_mail.resume_the_queue_of_release_0_6,
+)
 
 if __name__ == "__main__":
+    with DAO("delivery") as net:
+        play(DELIVERY_CHAPTERS, net)
     with DAO("version-6") as net:
         play([committees.report_a_dissolution], net)
     with DAO("approvals") as net:
