@@ -78,6 +78,14 @@ def stay_within_recipient_limits(net: DAO) -> None:
             assert not any("member" in str(message.items()) for message in box.messages)
 
 
+def recognize_a_limit_by_its_enhanced_code(net: DAO) -> None:
+    for code in ("550 5.5.3", "451 4.5.3"):
+        with provider(net, 30) as box:
+            box.limit, box.over_limit = 20, f"{code} Too many recipients"
+            net.run(box.command)
+        box.expect_one_copy_each()
+
+
 def isolate_a_full_mailbox(net: DAO) -> None:
     """Its reply has the same code as a recipient limit."""
     for reply, is_retried in (("452 4.2.2 Mailbox full", True), ("552 5.2.2 Mailbox full", False)):
@@ -106,6 +114,33 @@ def defer_the_rest_after_a_failure(net: DAO) -> None:
             age_the_queue(net)
             net.run(box.command)
         box.expect_one_copy_each()
+
+
+def outlast_a_refused_sender(net: DAO) -> None:
+    for stage, reply in (
+        ("refusals", "550 5.7.1 Hourly sending limit exceeded"),
+        ("refusals", "553 5.1.8 Sender address rejected"),
+        ("late_refusals", "554 5.7.1 Hourly sending limit exceeded"),
+    ):
+        with provider(net, BATCH + 2) as box:
+            setattr(box, stage, dict.fromkeys(box.members[BATCH:], reply))
+            for _ in range(2):
+                net.run(box.command)
+            setattr(box, stage, {})
+            age_the_queue(net)
+            net.run(box.command)
+        box.expect_one_copy_each()
+
+
+def pass_a_mailbox_that_blocks_the_queue(net: DAO) -> None:
+    with provider(net, 3) as box:
+        box.refusals = dict.fromkeys(box.members[1:], GREYLISTED)
+        net.run(box.command)
+        box.refusals, box.late_refusals = {}, {box.members[1]: "452 4.2.2 Mailbox full"}
+        for _ in range(2):
+            net.run(box.command)
+            age_the_queue(net)
+    box.expect_one_copy_each(without=[box.members[1]])
 
 
 def drop_mail_to_an_unknown_mailbox(net: DAO) -> None:

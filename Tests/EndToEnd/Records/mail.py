@@ -112,7 +112,7 @@ def saved_progress(net: DAO) -> Iterator[Json]:
 
 def age_the_queue(net: DAO, seconds: int = PAUSE_SECONDS) -> None:
     with saved_progress(net) as progress:
-        for message in progress["deferred"]:
+        for message in progress.get("deferred", []):
             if "failedAt" in message:
                 message["failedAt"] -= seconds
 

@@ -53,7 +53,7 @@ def pipe_titles_as_text(net: DAO) -> None:
 
 def retry_a_failed_program(net: DAO) -> None:
     first, second = notices(net)
-    command = notify("TOKEN=s3cr3t tee -a tried | grep -q touch || test -e repaired # s3cr3t")
+    command = notify("TOKEN='a s3cr3t' tee -a tried | grep -q touch || test -e repaired # s3cr3t")
     result = net.attempt(command)
     assert result.returncode == 1 and "notify.command" in result.stderr, result
     assert "s3cr3t" not in result.stdout + result.stderr, result
