@@ -39,8 +39,7 @@ import Testing
 
     @Test func `a ranked vote's finalist follows its leader`() throws {
         var tally = RankedTally(spendTracks: [nil, nil])
-        tally.finalists = Finalists([])
-        try expect(tally, endsWith: "00 02 00")
+        try expect(tally, endsWith: "00 00")
         (tally.leader, tally.finalists) = (1, Finalists([1]))
         try expect(tally, endsWith: "0101 02 0101")
     }

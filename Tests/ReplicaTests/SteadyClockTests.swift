@@ -33,6 +33,10 @@ import Testing
         #expect(offsets([0, 3_600, 3_600], finalized: 3_600) == [0, 3_600, 3_600])
     }
 
+    @Test func `a slow clock that is corrected continues from the chain's time`() {
+        #expect(offsets([-600, 0, 0]) == [-600, -101, -101])
+    }
+
     @Test func `a backward step applies at once, and its correction is no forward step`() {
         #expect(offsets([0, -3_600, -3_600, 0]) == [0, -3_600, -3_600, 0])
     }

@@ -32,7 +32,7 @@ import Testing
             ("S05", "S52"), ("S08", "S52"), ("S09", "S52"), ("S34", "S18"), ("S46", "S52"),
             ("S24", "S52"), ("S29", "S52"), ("S33", "S52"), ("S48", "S52"), ("S40", "S18"),
             ("S07b", "S52"), ("S14", "S52"), ("S44", "S18"), ("S01", "S18"), ("S04", "S52"),
-            ("unsynced", "S52"), ("stalled", "S52"),
+            ("unsynced", "S52"), ("stalled", "S52"), ("S34b", "S18"),
         ])
     func `a criterion fails on a run of another scenario`(name: String, other: String) throws {
         let scenario = try #require(ScenarioTable.named(name))

@@ -80,12 +80,12 @@ import Testing
 
     private func bring(
         _ transfer: ValidatorTransfer, to home: NodeHome, hasSigned: Bool = false,
-        isCovered: Bool = true, genesis: Digest = genesis
+        isCovered: Bool = true, prefersData: Bool = true, genesis: Digest = genesis
     ) -> String {
         code {
             let checks = NodeHome.ImportChecks(
                 hasOtherVotes: { hasSigned }, isCovered: { isCovered },
-                needsData: { transfer.hasData })
+                hasBlocks: { false }, prefers: { _ in prefersData })
             try home.importValidator(transfer, genesisHash: genesis, checks)
         }
     }
@@ -186,6 +186,29 @@ import Testing
         private let count = Atomic(0)
 
         func next() -> Int { count.add(1, ordering: .relaxed).oldValue }
+    }
+
+    @Test func `a home keeps data that is ahead of the export's`() throws {
+        let homes = try Homes()
+        try homes.fill()
+        _ = try homes.export()
+        #expect(bring(try homes.transfer(), to: homes.new, prefersData: false) == "ok")
+        #expect(FileManager.default.subpaths(atPath: homes.new.data) == ["db", "db/2.sst"])
+    }
+
+    @Test func `an import is not repeated over a lost record, a new key or a duplicate`() throws {
+        let homes = try Homes()
+        _ = try homes.export()
+        let (transfer, home) = (try homes.transfer(), homes.new)
+        #expect(bring(transfer, to: home) == "ok")
+        try homes.put("", as: HomeEntry.duplicate.name, in: home)
+        #expect(bring(transfer, to: home) == "ok")
+        #expect(code { try home.checkNoDuplicate() } == "node.keyInUse")
+        try home.writeKey(.nextConsensus, seed: [UInt8](repeating: 9, count: 32))
+        #expect(bring(transfer, to: home) == "validator.key_present")
+        try home.archive(.nextConsensus)
+        try FileManager.default.removeItem(atPath: home.signedVotes)
+        #expect(bring(transfer, to: home) == "validator.key_present")
     }
 
     @Test func `changed data is refused before the home changes`() throws {

@@ -103,7 +103,7 @@ struct GenesisAdvice {
         }
     }
 
-    private var commissionWarnings: [String] {
+    var commissionWarnings: [String] {
         genesis.validators.filter { $0.commission > Self.usualCommissionMax }.map {
             "\(printable($0.moniker)) keeps \($0.commissionText) of its "
                 + "delegators' rewards as commission; ask its operator for a new entry with a "

@@ -12,7 +12,12 @@ extension NodeHome {
     private static let unfinished = "is being exported to"
 
     /// Whether an export has ended, so that another home may have voted since.
-    public var wasExported: Bool { exportNote.map { !$0.contains(Self.unfinished) } ?? false }
+    public var wasExported: Bool {
+        guard let parts = exportNote?.components(separatedBy: Self.unfinished + " ") else {
+            return false
+        }
+        return parts.count == 1 || exists(parts[1])
+    }
 
     private var exportNote: String? {
         guard exists(tombstone) else { return nil }
@@ -142,15 +147,18 @@ extension NodeHome {
         var hasOtherVotes: () throws -> Bool
         /// Whether the imported record knows all that the home's does.
         var isCovered: () throws -> Bool
-        /// Whether the home needs the imported data. Throws if it lacks blocks that are not there.
-        var needsData: () throws -> Bool
+        /// Whether the home has every block on which the key voted. Throws if it lacks finalized
+        /// blocks that the file cannot supply.
+        var hasBlocks: () throws -> Bool
+        /// Whether an extracted database has at least the home's blocks.
+        var prefers: (_ database: String) throws -> Bool
 
         public init(
             hasOtherVotes: @escaping () throws -> Bool, isCovered: @escaping () throws -> Bool,
-            needsData: @escaping () throws -> Bool
+            hasBlocks: @escaping () throws -> Bool, prefers: @escaping (String) throws -> Bool
         ) {
             (self.hasOtherVotes, self.isCovered) = (hasOtherVotes, isCovered)
-            self.needsData = needsData
+            (self.hasBlocks, self.prefers) = (hasBlocks, prefers)
         }
     }
 
@@ -166,8 +174,14 @@ extension NodeHome {
         try makeFolders()
         let lock = try lock()
         defer { lock.release() }
-        if exists(signedVotes) { try checkRecord(against: transfer, checks) }
-        let replaced = try checks.needsData() ? try installData(of: transfer) : nil
+        try checkRecord(against: transfer, checks)
+        let needsData = try !checks.hasBlocks() && transfer.hasData
+        let replaced = needsData ? try installData(of: transfer, if: checks.prefers) : nil
+        // Before the network key arrives, so that another key beside it can only be a rotation.
+        if !localKeys.contains(where: transfer.publicKeys.contains) {
+            for key in consensusKeys { try archive(key) }
+            unlink(HomeEntry.duplicate.path(in: path))
+        }
         try writing(signedVotes) {
             try HomeEntry.signedVotes.replace(in: path, with: transfer.record)
         }
@@ -175,19 +189,20 @@ extension NodeHome {
         try putKey(.network, seed: transfer.networkSeed)
         try putKey(.nextConsensus, seed: transfer.nextSeed)
         try putKey(.consensus, seed: transfer.seed)
-        unlink(HomeEntry.duplicate.path(in: path))
         unlink(tombstone)
         return replaced
     }
 
+    private var localKeys: [PublicKey] { consensusKeys.compactMap { try? readKey($0).publicKey } }
+
     private func checkRecord(against transfer: ValidatorTransfer, _ checks: ImportChecks) throws {
-        let own = exists(file(of: .consensus)) ? try readKey(.consensus).publicKey : nil
+        let (keys, hasRecord) = (localKeys, exists(signedVotes))
         // The validator may have rotated its key while it was away.
-        let isSame =
-            own.map(transfer.publicKeys.contains) == true
-            || (try? readSeed(.network)) == transfer.networkSeed
-        guard try isSame ? !checks.isCovered() : checks.hasOtherVotes() else { return }
-        guard isSame else {
+        guard
+            keys.contains(where: transfer.publicKeys.contains)
+                || (try? readSeed(.network)) == transfer.networkSeed
+        else {
+            guard hasRecord, try checks.hasOtherVotes() else { return }
             throw CommandError(
                 "validator.other_key", "this home has a different key, which has signed votes",
                 hint: "import into a new home: "
@@ -195,12 +210,17 @@ extension NodeHome {
                 exit: .refused)
         }
         guard exists(tombstone) else {
+            // Only an earlier import of this file, after which the validator has done nothing.
+            if hasRecord, keys.allSatisfy(transfer.publicKeys.contains), try checks.isCovered() {
+                return
+            }
             throw CommandError(
                 "validator.key_present",
-                "this home already has the key \(own ?? transfer.publicKey)",
-                hint: "importing would discard the record of votes signed since the export",
-                exit: .refused)
+                "this home already has the validator \(transfer.publicKey)",
+                hint: "importing could discard votes or a key from after the export. If the "
+                    + "signing record is lost, run `althing validator resume`", exit: .refused)
         }
+        guard hasRecord, try !checks.isCovered() else { return }
         throw CommandError(
             "validator.record_older", "the file's signing record is older than \(signedVotes)",
             hint: "import the most recent export: this one could cause double-signing. If it is "
@@ -208,11 +228,17 @@ extension NodeHome {
     }
 
     /// Stays inside `data`, which may be a volume of its own.
-    private func installData(of transfer: ValidatorTransfer) throws -> String? {
+    private func installData(of transfer: ValidatorTransfer, if prefers: (String) throws -> Bool)
+        throws -> String?
+    {
         let incoming = data + "/incoming"
         try? FileManager.default.removeItem(atPath: incoming)
         defer { try? FileManager.default.removeItem(atPath: incoming) }
         try extract(transfer, to: incoming)
+        guard try prefers(HomeEntry.database.path(in: incoming)) else { return nil }
+        for name in FileManager.default.subpaths(atPath: incoming) ?? [] {
+            try adopt("\(incoming)/\(name)")
+        }
         var kept = data + "/replaced"
         while exists(kept) { kept += "+" }
         try writing(data) {
@@ -246,9 +272,6 @@ extension NodeHome {
             }
         }
         guard isWhole else { throw ValidatorTransfer.damaged(transfer.contents.file) }
-        for name in FileManager.default.subpaths(atPath: directory) ?? [] {
-            try adopt("\(directory)/\(name)")
-        }
     }
 
     /// Archives any other key in that place.

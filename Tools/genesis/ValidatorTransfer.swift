@@ -106,9 +106,10 @@ public struct ValidatorTransfer: Sendable {
             let size = try? handle.seekToEnd(), (try? handle.seek(toOffset: 0)) != nil,
             let start = try? handle.read(upToCount: Self.frontBytesMax)
         else {
-            // This names the cause, unless the file is empty.
-            _ = try GivenText.bytes(file: file, atMost: 0, missing: "file.read")
-            throw Self.damaged(file)
+            let cause = access(file, R_OK) == 0 ? nil : String(cString: strerror(errno))
+            throw CommandError(
+                "file.read", "cannot read \(file): \(cause ?? "it is empty or not a regular file")",
+                exit: .notFound)
         }
         let bytes = Array(start)
         var reader = ByteReader(bytes.span.bytes)

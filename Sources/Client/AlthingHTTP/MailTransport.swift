@@ -20,11 +20,19 @@ package struct MailTransport: Sendable {
         package var recipient: String?
 
         /// Older servers reply 552 instead of 452 (RFC 5321, section 4.5.3.1.10).
-        package var mayBeRecipientLimit: Bool { cause.hasPrefix("452") || cause.hasPrefix("552") }
+        package var mayBeRecipientLimit: Bool {
+            ["452", "552"].contains(where: cause.hasPrefix) || hasStatus("4.5.3", "5.5.3")
+        }
 
-        /// Whether the address or its mailbox is permanently refused (RFC 3463, 3.2 and 3.3).
-        package var isMailboxRefused: Bool {
-            recipient != nil && ["5.1.", "5.2."].contains(where: cause.dropFirst(4).hasPrefix)
+        /// Whether a policy or the sender's address is the cause, which the next hour may cure.
+        package var isSenderRefused: Bool { hasStatus("5.7.", "5.1.7", "5.1.8") }
+
+        /// Whether the address or its mailbox is permanently refused.
+        package var isMailboxRefused: Bool { hasStatus("5.1.", "5.2.") && !isSenderRefused }
+
+        /// The enhanced status codes of RFC 3463 follow the reply code.
+        private func hasStatus(_ codes: String...) -> Bool {
+            codes.contains(where: cause.dropFirst(4).hasPrefix)
         }
     }
 

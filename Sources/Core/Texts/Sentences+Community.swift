@@ -125,7 +125,7 @@ extension Sentences {
             A ballot must approve 1 to {options} distinct options, in ascending order.
             - To approve none of them, vote no.
         approval.none_approved
-            no option had enough approval in time
+            no option had enough approval
 
         """
 }

@@ -60,8 +60,8 @@ struct LostBlocks: Hashable, Sendable {
                 + "node that has the blocks. If that node has only some, let this one sync them, "
                 + "and restart the chain from a snapshot: see `althing genesis continue --help`. "
                 + "If no other node exists, they are lost permanently: to continue "
-                + "from an older backup, run `althing validator resume --node-home HOME`. "
-                + "Without any backup, start a new chain in a new home")
+                + "from an older backup, move signer/signed-votes aside and run `althing validator "
+                + "resume --node-home HOME`. Without any backup, start a new chain in a new home")
     }
 
     /// A peer may have had only some of the lost blocks.

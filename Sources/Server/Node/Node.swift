@@ -290,8 +290,8 @@ public final class Node: Service {
                 }
             }
             // A successor's votes can arrive before the news that this node was fenced.
-            if case .keyInUse? = failure as? NodeFailure,
-                await parts.signing.remote?.holdsSession() == false
+            if case .keyInUse(let vote)? = failure as? NodeFailure,
+                await parts.signing.remote?.announce(vote, in: parts.view.current.instance) == false
             {
                 failure = RoleChange.fenced
             }

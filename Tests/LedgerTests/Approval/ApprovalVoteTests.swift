@@ -185,18 +185,40 @@ import Testing
         #expect(try #require(ArchivedProposal(full)).restoring(net.view(id)) != nil)
     }
 
-    @Test func `hidden stake cannot choose a winner after a tie has used up the extensions`() throws
-    {
-        let id = try net.propose([.round(budget: 9_000, [9_000, 9_000, 9_000])])
-        try net.tick([0, 1], on: id, by: 0..<3)
-        for flip in 1...6 {
+    /// Swaps the tied options 0 and 1 an hour before each end, starting with 1.
+    private func swapTie(on id: ProposalID, times: Int) throws {
+        for flip in 1...times {
             let end = try #require(try net.proposal(id).vote?.end)
             try net.sendNext(at: end.lowered(by: Milliseconds.hour))
             try net.tick([flip % 2], on: id, by: 3..<4)
         }
-        #expect(try net.proposal(id).vote?.finalists == [1])
+    }
+
+    @Test func `hidden stake cannot choose a winner after a tie has used up the extensions`() throws
+    {
+        let id = try net.propose([.round(budget: 9_000, [9_000, 9_000, 9_000])])
+        try net.tick([0, 1], on: id, by: 0..<3)
+        try swapTie(on: id, times: 6)
+        #expect(try net.proposal(id).vote?.finalists == [0])
         try net.tick([2], on: id, by: 3..<12)
         #expect(try net.skipToEnd(of: id) == .rejected && net.tokens(of: payees[2]) == 0)
+    }
+
+    @Test(arguments: 2...6)
+    func `holders can answer a late defeat, however often a tie has extended the vote`(flips: Int)
+        throws
+    {
+        let id = try net.propose([.round(budget: 9_000, [9_000, 9_000])])
+        try net.tick([0, 1], on: id, by: 0..<3)
+        try swapTie(on: id, times: flips)
+        try net.vote(BallotWeights(no: 10_000), on: id, by: Community.accounts[3..<6])
+        let vote = try #require(try net.proposal(id).vote)
+        #expect(
+            !vote.isPassing
+                && vote.end.advanced(by: 60_000) >= net.now.advanced(by: vote.row.confirm))
+        try net.sendNext(at: vote.end.lowered(by: Milliseconds.hour))
+        try net.tick([0, 1], on: id, by: 6..<12)
+        #expect(try net.skipToEnd(of: id) == .executed)
     }
 
     @Test(arguments: [(900, .executed), (9_000, .failed)] as [(UInt64, ProposalStatus)])

@@ -67,21 +67,16 @@ import Testing
         #expect(paid(net) == [ranks[0] == 2 ? 10 : 0, 0])
     }
 
-    @Test(arguments: [[1, 3, 2], [2, 3, 1]] as [[UInt8]])
-    func `hidden stake cannot choose a winner once the extensions are used up`(last: [UInt8]) throws
-    {
+    @Test func `hidden stake cannot choose a winner once the extensions are used up`() throws {
         let net = try Mainnet()
         let id = try net.submit(bids(10, 20))
-        let rankings: [[UInt8]] = [last, last[0] == 1 ? [2, 3, 1] : [1, 3, 2]]
-        try net.rank(last, on: id, by: people[..<3])
-        for flip in 1...5 {
+        for flip in 0...5 {
+            try net.rank(flip % 2 == 0 ? [1, 3, 2] : [2, 3, 1], on: id, by: people[..<3])
             let end = try #require(try net.proposal(id).vote?.end)
             try net.sendNext(at: end.lowered(by: Milliseconds.hour))
-            try net.rank(rankings[flip % 2], on: id, by: people[..<3])
         }
-        try net.wait(hours: 12)
         try net.rank([3, 1, 2], on: id, by: people)
-        #expect(try net.proposal(id).vote?.finalists == (last[0] == 1 ? [] : [0]))
+        #expect(try net.proposal(id).vote?.finalists == [0])
         #expect(try net.outcome(of: id) == .rejected && paid(net) == [0, 0])
     }
 

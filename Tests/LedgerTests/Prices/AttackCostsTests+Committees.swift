@@ -127,8 +127,10 @@ extension AttackCostsTests {
             }
             try net.send(board.ballot(in: id, for: people[..<4] + [people[5 - flip % 2]]))
         }
-        #expect(try vote().finalists == [0, 1, 2, 3, 5])
-        #expect(try vote().winners == [0, 1, 2, 3, 5])
+        #expect(try vote().finalists == [0, 1, 2, 3, 4] && vote().winners == [0, 1, 2, 3, 4])
+        // A last-minute No that defeats the election still leaves time to respond.
+        try net.vote(BallotWeights(no: 10_000), on: id, by: people[2..<4])
+        #expect(try !vote().isPassing && vote().end == net.now.advanced(by: vote().row.confirm))
     }
 
     @Test(arguments: budgets)

@@ -4,7 +4,6 @@ import Terminal
 
 /// A message that the server deferred for one of several recipients.
 struct DeferredMail: Codable, Equatable {
-    static let countMax = 500
     /// How long mail servers keep trying (RFC 5321, section 4.5.4.1).
     private static let lifetimeSeconds = 5 * 86_400
     /// The least time between two retries, by the same section.
@@ -38,7 +37,7 @@ extension MailingList {
                 return try await retry(plain)
             }
             // Any other refusal can mean a missing login, which must not empty the queue.
-            let isDropped = error.kind == .content || error.isMailboxRefused || mail.isExpired
+            let isDropped = error.isMailboxRefused || mail.isExpired
             let next = isDropped ? "dropping this message" : "retrying later"
             Console.note("warning: \(failure(error).error.message); \(next)")
             return isDropped ? nil : error
@@ -53,10 +52,12 @@ extension Notifier {
     mutating func keep(_ deferred: [DeferredMail]) throws {
         guard !deferred.isEmpty else { return }
         let all = (progress.state.deferred ?? []) + deferred
-        for dropped in all.dropLast(DeferredMail.countMax) {
+        // An outage can defer a notice for every recipient.
+        let limit = max(500, 20 * ((destination as? MailingList)?.recipients.count ?? 0))
+        for dropped in all.dropLast(limit) {
             Console.note("warning: too much deferred mail; dropping one to \(dropped.recipient)")
         }
-        try progress.update { $0.deferred = all.suffix(DeferredMail.countMax) }
+        try progress.update { $0.deferred = all.suffix(limit) }
         deferredRetryTime = deferredRetryTime ?? .now + Self.deferredRetryInterval
     }
 
@@ -66,21 +67,27 @@ extension Notifier {
         guard let list = destination as? MailingList, deferredRetryTime ?? .now <= .now else {
             return
         }
-        while let mail = progress.state.deferred?.first(where: \.isDue) {
+        var failing: Set<String> = []
+        for mail in progress.state.deferred ?? [] where mail.isDue {
+            guard !failing.contains(mail.recipient) else { continue }
             guard let failure = try await list.retry(mail) else {
                 try progress.update { $0.deferred?.removeAll { $0 == mail } }
                 continue
             }
-            try progress.update { state in
-                state.deferred = state.deferred?.map { other in
-                    var other = other
-                    if failure.recipient == nil || other.recipient == mail.recipient {
-                        other.failedAt = DeferredMail.now
-                    }
-                    return other
-                }
-            }
+            failing.insert(mail.recipient)
+            try postpone(after: mail, isForAll: failure.recipient == nil)
+            if failure.recipient == nil { break }
         }
         deferredRetryTime = nil
+    }
+
+    /// The failed recipient goes last, in case the server did not say that it was the cause.
+    private mutating func postpone(after mail: DeferredMail, isForAll: Bool) throws {
+        var all = progress.state.deferred ?? []
+        for index in all.indices where isForAll || all[index].recipient == mail.recipient {
+            all[index].failedAt = DeferredMail.now
+        }
+        let own = all.filter { $0.recipient == mail.recipient }
+        try progress.update { $0.deferred = all.filter { $0.recipient != mail.recipient } + own }
     }
 }

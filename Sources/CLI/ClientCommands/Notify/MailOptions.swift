@@ -5,7 +5,7 @@ import Terminal
 
 /// The flags of `althing notify` for e-mail.
 struct MailOptions: ParsableArguments {
-    @Option(help: "The mailing list's address. Repeatable; recipients see each other.")
+    @Option(help: "The mailing list's address. Repeatable.")
     var mailTo: [String] = []
 
     @Option(help: "The sender's address.")

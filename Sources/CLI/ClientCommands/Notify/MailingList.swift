@@ -19,7 +19,9 @@ struct MailingList: NoticeDestination {
     var identity: String { "mailto:" + recipients.sorted().joined(separator: ",") }
 
     func deliver(_ notice: ChainNotice) async throws -> [DeferredMail] {
-        var (current, waiting, deferred) = (notice, recipients, [DeferredMail]())
+        var seen: Set<String> = []
+        var waiting = recipients.filter { seen.insert($0).inserted }
+        var (current, deferred) = (notice, [DeferredMail]())
         var (limit, isStarted) = (Self.recipientsMax, false)
         let forms = (notice.title == nil ? [notice] : [notice, notice.withoutTitle]).map(message)
         while !waiting.isEmpty {
@@ -37,9 +39,8 @@ struct MailingList: NoticeDestination {
                 } else if let index, index > 0, error.mayBeRecipientLimit {
                     limit = index
                 } else if let index, error.kind != .login {
-                    let (refused, isDeferred) = (
-                        waiting.remove(at: index), error.kind == .temporary
-                    )
+                    let refused = waiting.remove(at: index)
+                    let isDeferred = error.kind == .temporary || isStarted && error.isSenderRefused
                     // If the server takes it for nobody, the notice is retried or fails as a whole.
                     guard isStarted || !waiting.isEmpty || !isDeferred && !deferred.isEmpty else {
                         throw failure(error)

@@ -30,6 +30,7 @@ struct Notifier: Sendable {
     var progress: NotifyProgress
     /// Since the last delivery or complete poll.
     var failures = 0
+    var nodeFailures = 0
     /// Nil if deferred mail may be retried at once.
     var deferredRetryTime: ContinuousClock.Instant?
 
@@ -39,7 +40,9 @@ struct Notifier: Sendable {
         var notifier = self
         do {
             while let seconds = try await notifier.poll(isOnce: isOnce || ending.failure != nil) {
-                try await Task.sleep(for: .seconds(seconds))
+                for _ in 0..<seconds where ending.failure == nil {
+                    try await Task.sleep(for: .seconds(1))
+                }
             }
         } catch {
             ending.record(error)
@@ -54,7 +57,7 @@ struct Notifier: Sendable {
         do {
             try await retryDeferred()
             try await postDue()
-            failures = 0
+            (failures, nodeFailures) = (0, 0)
             return isOnce ? nil : Self.pollSeconds
         } catch let failure as DeliveryFailure {
             failures += 1
@@ -67,10 +70,10 @@ struct Notifier: Sendable {
             Console.note("warning: \(failure.error.message); retrying in \(seconds)s")
             return seconds
         } catch let error as CommandError where error.isTransient {
-            failures += 1
-            guard mayRetry(failures) else { throw error }
-            if failures == 1 { Console.note("warning: \(error.message); retrying") }
-            return 1 << min(failures, 4)
+            nodeFailures += 1
+            guard mayRetry(nodeFailures) else { throw error }
+            if nodeFailures == 1 { Console.note("warning: \(error.message); retrying") }
+            return 1 << min(nodeFailures, 4)
         }
     }
 
@@ -151,7 +154,7 @@ struct Notifier: Sendable {
     private mutating func post(_ notice: ChainNotice) async throws {
         let deferred = try await destination.deliver(notice)
         try keep(deferred)
-        failures = 0
+        (failures, nodeFailures) = (0, 0)
         output.show(JSON(sent: notice), id: notice.id) { [.text(notice.text)] }
     }
 

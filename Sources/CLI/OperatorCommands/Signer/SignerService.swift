@@ -255,12 +255,11 @@ extension SignerService {
     private mutating func take(_ report: NodeReport, from name: String) {
         policy.hear(name, report, at: now)
         guard let vote = report.votes.first(where: signer.history.lacks) else { return }
-        let isNew = unknownVotes[name] == nil
         let message =
             "The node \(name) saw a vote in view \(vote.view) of epoch \(vote.epoch) that is not "
             + "in the signing record: another host uses the key, or this directory is an old copy."
         unknownVotes[name] = message
-        guard isNew, name == settings.active else { return }
+        guard name == settings.active, access(home.duplicate, F_OK) != 0 else { return }
         try? home.write(Array("\(name)\n\(message)".utf8), to: home.duplicate)
     }
 

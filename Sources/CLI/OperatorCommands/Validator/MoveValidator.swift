@@ -128,11 +128,17 @@ extension ValidatorCommand {
                     )
                     .isCovered(by: transfer.record)
                 }
-            } needsData: {
-                try needsData(home, genesis, for: record, hasData: transfer.hasData)
+            } hasBlocks: {
+                try hasBlocks(in: home, genesis, for: record, orLater: transfer.hasData)
+            } prefers: { database in
+                let own = try Self.withBlocks(of: home, genesis) { $0?.last?.height }
+                return own ?? .genesis <= Self.blocks(at: database, genesis)?.last?.height
+                    ?? .genesis
             }
             if let kept = try home.importValidator(transfer, genesisHash: genesis.hash, checks) {
-                Console.note("the home's earlier data is in \(kept), which you can delete")
+                Console.note(
+                    "the home's earlier data is in \(kept); delete it once the validator votes, "
+                        + "unless you need its older blocks")
             }
             Console.write(transfer.publicKey.hex)
             let keys = transfer.publicKeys.map { "the key \($0)" }.joined(separator: " and ")
@@ -143,26 +149,40 @@ extension ValidatorCommand {
             Console.note("delete \(file): importing it again could cause double-signing")
         }
 
-        /// Peers may lack the last blocks, as when all validators move together.
-        private func needsData(
-            _ home: NodeHome, _ genesis: Genesis, for record: SigningHistory, hasData: Bool
-        ) throws -> Bool {
-            let folder = HomeFolder(path: home.path)
-            // A copy, because root's files in the database would keep the node from opening it.
-            let copy = try? DatabaseCopy(of: folder, leavesHomeUnchanged: true)
-            defer { withExtendedLifetime(copy) {} }
-            let blocks = copy.flatMap { try? Database(path: $0.path, createIfMissing: false) }
+        /// Nil unless the database opens and belongs to this chain.
+        private static func blocks(at path: String, _ genesis: Genesis) -> BlockStore<NodeTables>? {
+            (try? Database(path: path, createIfMissing: false))
                 .map { BlockStore(NodeTables(database: $0)) }
                 .flatMap { $0.genesisHash == genesis.hash ? $0 : nil }
-            let last = blocks.flatMap { store in store.last.flatMap { store.header(at: $0.height) }
+        }
+
+        /// Reads a copy, because root's files in the database would keep the node from opening it.
+        private static func withBlocks<Value>(
+            of home: NodeHome, _ genesis: Genesis, _ read: (BlockStore<NodeTables>?) -> Value
+        ) throws -> Value {
+            let folder = HomeFolder(path: home.path)
+            guard home.exists(folder.database) else { return read(nil) }
+            let copy = try stored { try DatabaseCopy(of: folder, isLocked: true) }
+            return withExtendedLifetime(copy) { read(blocks(at: copy.path, genesis)) }
+        }
+
+        /// Peers may lack the last blocks, as when all validators move together.
+        private func hasBlocks(
+            in home: NodeHome, _ genesis: Genesis, for record: SigningHistory, orLater: Bool
+        ) throws -> Bool {
+            let (isPast, isMissing) = try Self.withBlocks(of: home, genesis) { blocks in
+                let last = blocks.flatMap { all in all.last.flatMap { all.header(at: $0.height) } }
+                // Before a restart's first block, the record's last votes belong to the old chain.
+                if genesis.continuation != nil, let last, last.height <= genesis.height {
+                    return (false, false)
+                }
+                let head = (epoch: last?.epoch ?? .zero, view: last?.view ?? .zero)
+                return (
+                    record.lastVote.map { head >= $0 } ?? false,
+                    record.lacksFinalizedBlock(after: head, in: blocks)
+                )
             }
-            let head = (epoch: last?.epoch ?? .zero, view: last?.view ?? .zero)
-            // After a chain restart, the record's last vote can belong to the old chain.
-            let isCurrent = last?.genesisHash == genesis.hash
-            if isCurrent, let vote = record.lastVote, head >= vote { return false }
-            guard !hasData, record.lacksFinalizedBlock(after: head, in: blocks) else {
-                return hasData
-            }
+            guard isMissing, !orLater else { return isPast }
             throw CommandError(
                 "validator.blocks_missing",
                 "the key voted to finalize blocks that neither this home nor \(file) has; nothing "

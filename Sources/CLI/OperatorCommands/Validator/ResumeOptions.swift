@@ -45,7 +45,8 @@ struct ResumeOptions: ParsableArguments {
         try home.whileStopped {}
         var result: Result
         if let restart = try restart(of: chain.chainID, beside: client) {
-            result = try start(home, on: restart)
+            guard try start(home, on: restart) else { return Self.intact }
+            result = Result(summary: "the key will vote on the restarted chain")
         } else if let client {
             let rotate = ["validator", "rotate-key", "--node-home", home.path, "--from", "NAME"]
             let point = try await Resumer(
@@ -68,7 +69,9 @@ struct ResumeOptions: ParsableArguments {
     }
 
     /// Going back undoes key rotations on the chain, so this also restores archived keys.
-    private func start(_ files: NodeHome, on restart: Genesis) throws -> Result {
+    ///
+    /// - Returns: false if nothing needs to change.
+    private func start(_ files: NodeHome, on restart: Genesis) throws -> Bool {
         let home = try StoredHome(files)
         guard home.genesis.hash == restart.hash else {
             throw CommandError(
@@ -76,16 +79,29 @@ struct ResumeOptions: ParsableArguments {
                 hint: "first run `althing snapshot restore FILE --genesis FILE`", exit: .refused)
         }
         return try home.change { _, state in
+            guard state.height <= restart.height else {
+                throw CommandError(
+                    "signer.resumed_on_chain",
+                    "this home has blocks of the restarted chain, so the key may have voted there",
+                    hint: "pass another validator's API as --node URL instead", exit: .refused)
+            }
             let seat = try SeatCheck(files, on: restart, state: state)
-            guard seat.isRepairable else { return Self.intact }
+            guard seat.isRepairable else { return false }
             try confirmNeverVoted(on: restart)
             try seat.repair()
-            return Result(summary: "the key will vote on the restarted chain")
+            return true
         }
     }
 
     private func useOwnData(of home: StoredHome) throws -> Result {
         let (files, record) = (home.files, home.files.signedVotes)
+        // A node that happens to be down must not cost a record, or a sole validator's blocks.
+        guard (try? SignerRecord.history(in: record))?.hasVotes != true else {
+            throw CommandError(
+                "validator.evidence_missing", "no other node was reached, and \(record) has votes",
+                hint: "pass another validator's API, or a follower's, as --node URL. Only if there "
+                    + "is none, move that file aside and repeat this command", exit: .refused)
+        }
         let evidence: (missing: VoteSigner<SystemFiles>.MissingRecord, height: Height)
         do {
             evidence = try home.folder.ownEvidence(
@@ -108,23 +124,20 @@ struct ResumeOptions: ParsableArguments {
                     _ = try SignedVoteFile(path: record, on: SystemFiles(), resumed: mark)
                 }
             }
-            return Result(mark: mark, summary: "the chain continues from block \(evidence.height)")
+            let summary = "without another node, the chain continues from block \(evidence.height)"
+            Console.note("warning: " + summary)
+            return Result(mark: mark, summary: summary)
         case .beginSilent(let time):
             try confirmLoss(
                 "No other validator was given with --node, so the key must sit out this epoch, and "
                     + "can be jailed. Are you sure that no other host uses it?", isConfirmed: yes)
-            try files.whileStopped { try home.mapped { try silence(record, LossMark(time: time)) } }
+            try files.whileStopped {
+                try home.mapped {
+                    _ = try SignedVoteFile(path: record, on: SystemFiles(), loss: .init(time: time))
+                }
+            }
+            Console.note("warning: without another node, the key sits out this epoch")
             return Result(summary: "the key will vote from the next epoch; with --node, at once")
-        }
-    }
-
-    /// A damaged record is replaced, because the key signs in none of its epochs again.
-    private func silence(_ path: String, _ mark: LossMark) throws(StorageError) {
-        do throws(StorageError) {
-            var record = try SignedVoteFile(path: path, on: SystemFiles(), createIfMissing: false)
-            record.silence(mark)
-        } catch {
-            _ = try SignedVoteFile(path: path, on: SystemFiles(), loss: mark)
         }
     }
 

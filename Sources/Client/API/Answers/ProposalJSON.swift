@@ -52,14 +52,14 @@ public struct TallyJSON: Codable, Hashable, Sendable {
     public let passing: Bool
     /// Absent unless the vote has opened and may get a second call.
     public let secondCall: SecondCallJSON?
-    /// Only in a ranked vote. The other fields then describe the leader or, without one, the option
-    /// with the most support.
+    /// Only in a ranked vote. The other fields then describe the leader or, without one, the
+    /// finalist or the option with the most support.
     public let ranked: RankedTallyJSON?
     /// Only in an approval vote. The other fields then count a ballot that approves any option as
     /// a Yes, and `passing` says whether there are winners.
     public let approval: ApprovalTallyJSON?
     /// The only options that can still win. Absent unless a ranked or approval vote was reopened,
-    /// or took a ballot when it could no longer be extended in full.
+    /// or took a ballot during its last extensions.
     public let finalists: [UInt8]?
     /// Absent unless the vote is tied.
     public let tie: TieJSON?

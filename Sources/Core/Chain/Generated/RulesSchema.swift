@@ -343,7 +343,7 @@ extension Revision {
 }
 
 extension Revision {
-    /// A vote that is reopened, or can no longer be extended, only confirms or drops its winners.
+    /// A vote that is reopened, or near its last extensions, only confirms or drops its winners.
     public var hasFinalists: Bool {
         self >= .seven
     }

@@ -81,12 +81,6 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
         rewrite()
     }
 
-    /// Keeps the key from signing in any epoch that began before `mark`.
-    public mutating func silence(_ mark: LossMark) {
-        content.loss = mark
-        rewrite()
-    }
-
     private mutating func frame(
         _ type: SigningHistory.RowType, _ row: some CanonicalCodable
     ) -> [UInt8] {

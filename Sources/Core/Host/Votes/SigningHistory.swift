@@ -80,6 +80,9 @@ public struct SigningHistory: CanonicalCodable, Hashable, Sendable {
 
     public var isEmpty: Bool { rows.isEmpty && marks.isEmpty && loss == nil && resumed == nil }
 
+    /// Including those that were pruned.
+    public var hasVotes: Bool { !rows.isEmpty || !marks.isEmpty }
+
     /// When the record was lost, if the key has to sit out the epochs that had started by then.
     public var silentSince: Timestamp? { loss?.time }
 

@@ -35,7 +35,9 @@ extension Governance {
             try Suspensions.retractOwnPower(from: old, &vote, context, in: &state)
         }
 
-        if vote.finalists == nil, context.block.now > vote.hardEnd.lowered(by: vote.row.confirm) {
+        // A new winner from here on could not extend the vote in full; see `latestEnd`.
+        let cutoff = vote.hardEnd.lowered(by: 2 * vote.row.confirm)
+        if vote.finalists == nil, vote.isPassing, context.block.now > cutoff {
             vote.fixFinalists(context.block.revision)
         }
 
@@ -124,33 +126,43 @@ extension Governance {
         _ vote: inout ProposalVote, of old: Proposal, at block: BlockContext, in state: inout State
     ) {
         let isLate = block.now >= vote.end.lowered(by: vote.row.confirm)
-        guard isLate || vote.endsEarly, changesOutcome(vote, of: old) else { return }
+        guard isLate || vote.endsEarly, let limit = latestEnd(of: vote, after: old, block.revision)
+        else { return }
         if vote.endsEarly, vote.isPassing, vote.end > block.now {
             vote.end = block.now
             return
         }
-        let end = min(block.now.advanced(by: vote.row.confirm), vote.hardEnd)
+        let end = min(block.now.advanced(by: vote.row.confirm), limit)
         guard isLate, end > vote.end else { return }
         vote.end = end
         state.emit(.governance(.extended(old.id, end: end)))
     }
 
-    private static func changesOutcome(_ vote: ProposalVote, of old: Proposal) -> Bool {
-        guard let before = old.vote else { return false }
+    /// How far a ballot's effect can move the end; nil if it has changed no outcome.
+    private static func latestEnd(of vote: ProposalVote, after old: Proposal, _ revision: Revision)
+        -> Timestamp?
+    {
+        guard let before = old.vote else { return nil }
         let losesSecondCall = before.meetsReducedTest && !vote.meetsReducedTest && !vote.isPassing
-        return vote.isPassing != before.isPassing || losesSecondCall
+        if vote.isPassing != before.isPassing || losesSecondCall
             || old.isSuspension && vote.hasMajority != before.hasMajority
-            || vote.ranked?.leader != before.ranked?.leader || vote.winners != before.winners
+        {
+            return vote.hardEnd
+        }
+        guard vote.ranked?.leader != before.ranked?.leader || vote.winners != before.winners else {
+            return nil
+        }
+        // Any stake can swap two tied options, and must leave time to answer a late defeat.
+        let keepsLast = revision.hasFinalists && vote.election == nil
+        return vote.hardEnd.lowered(by: keepsLast ? vote.row.confirm : 0)
     }
 }
 
 extension ProposalVote {
     var meetsThresholds: Bool {
-        if let ranked { return ranked.leader != nil }
-        return approval == nil ? passesAsYesNo : !winners.isEmpty
+        guard approval == nil else { return !winners.isEmpty }
+        return Tally.isPassing(tally, total: totalPower, row: row) || passesReduced
     }
-
-    var passesAsYesNo: Bool { Tally.isPassing(tally, total: totalPower, row: row) || passesReduced }
 
     mutating func add(_ ballot: Ballot) {
         approval?.add(ballot.power, to: ballot.approved)

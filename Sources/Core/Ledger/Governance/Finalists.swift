@@ -8,6 +8,8 @@ extension ProposalVote {
     public var finalists: [UInt8]? { (approval?.finalists ?? ranked?.finalists)?.options }
 
     /// Lets the vote only confirm or drop what would win now.
+    ///
+    /// - Precondition: the vote is passing, so that it has a finalist.
     mutating func fixFinalists(_ revision: Revision) {
         guard revision.hasFinalists else { return }
         let leaders = Finalists(ranked?.leader.map { [$0] } ?? winners.map { UInt8($0) })

@@ -174,8 +174,7 @@ extension Governance {
         var reason: Reason? = hasQuorum ? nil : .quorumMissed
         // Only a vote with options or candidates can fail although its Yes passes.
         if Tally.isPassing(vote.tally, total: vote.totalPower, row: vote.row) {
-            let hasOptions = vote.approval != nil || vote.ranked != nil
-            reason = proposal.isElection ? .noMandate : hasOptions ? .noneApproved : nil
+            reason = proposal.isElection ? .noMandate : vote.approval.map { _ in .noneApproved }
         }
         move(&proposal, to: .ended(outcome), reason, at: block, in: &state)
     }

@@ -10,7 +10,7 @@ extension ProposalVote {
         (0..<(ranked?.optionCount ?? 0)).filter(canWin).filter { option in
             var alone = self
             alone.follow(option)
-            return alone.passesAsYesNo
+            return alone.meetsThresholds
         }
     }
 

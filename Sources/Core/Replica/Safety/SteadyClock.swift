@@ -17,10 +17,15 @@ public struct SteadyClock: Sendable {
     mutating func read(_ now: Moment, finalized: Timestamp) -> Moment {
         let last = confirmed ?? now
         let elapsed = now.monotonic.milliseconds - min(last.monotonic, now.monotonic).milliseconds
-        let expected = last.wall.advanced(by: elapsed)
+        var expected = last.wall.advanced(by: elapsed)
         if Self.agree(now.wall, expected) || Self.agree(now.wall, finalized) {
             (confirmed, withheld) = (now, 0)
             return now
+        }
+        // A clock that was slow may catch up with the chain, which that cannot harm.
+        if expected < finalized, finalized < now.wall {
+            expected = finalized
+            confirmed = Moment(monotonic: now.monotonic, wall: finalized)
         }
         // A backward step applies at once, because it may correct a clock that was fast.
         withheld = now.wall.lowered(by: expected.value).value

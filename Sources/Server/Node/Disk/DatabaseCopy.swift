@@ -19,21 +19,21 @@ public final class DatabaseCopy {
     /// The copy's own directory.
     public var path: String { folder + "/db" }
 
-    /// - Parameter leavesHomeUnchanged: only while no node runs. It is implied on a read-only disk.
-    public init(of home: HomeFolder, leavesHomeUnchanged: Bool = false) throws(StorageError) {
+    /// - Parameter isLocked: whether the caller keeps the node stopped. The original then stays
+    ///   unopened, as it must on a read-only disk.
+    public init(of home: HomeFolder, isLocked: Bool = false) throws(StorageError) {
         guard FileSystem.exists(home.database) else { throw .missing(path: home.database) }
-        guard !leavesHomeUnchanged, access(home.data, W_OK) == 0 else {
-            folder = "\(NSTemporaryDirectory())/althing-\(Self.prefix)\(UUID().uuidString)"
-            try FileSystem.makeDirectory(folder)
-            lock = try FileSystem.lock(folder)
-            let stopped = leavesHomeUnchanged ? nil : try FileSystem.lock(home.data)
+        let isWritable = access(home.data, W_OK) == 0
+        let parent = isWritable ? home.data + "/" : NSTemporaryDirectory() + "/althing-"
+        folder = "\(parent)\(Self.prefix)\(UUID().uuidString.prefix(8))"
+        try FileSystem.makeDirectory(folder)
+        lock = try FileSystem.lock(folder)
+        guard isWritable, !isLocked else {
+            let stopped = isLocked ? nil : try FileSystem.lock(home.data)
             try mirror(home.database)
             _ = consume stopped
             return
         }
-        folder = "\(home.data)/\(Self.prefix)\(UUID().uuidString.prefix(8))"
-        try FileSystem.makeDirectory(folder)
-        lock = try FileSystem.lock(folder)
         try SystemFiles().store([], at: folder + "/wanted")
         let deadline = ContinuousClock.now + Self.patience
         while FileSystem.exists(folder + "/wanted") {

@@ -12,7 +12,7 @@ extension AccessParts {
     var clockProblem: HealthJSON.Issue? { futureHead ?? clockStep ?? clockOffset }
 
     private var futureHead: HealthJSON.Issue? {
-        let (head, now) = (view.current.head, now)
+        let (head, now) = (view.current.head, clock.now())
         guard head.height > .genesis,
             head.timestamp > now.advanced(by: SteadyClock.stepMillisecondsMax)
         else { return nil }

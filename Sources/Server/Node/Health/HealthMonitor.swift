@@ -131,6 +131,10 @@ final class HealthMonitor: Sendable {
 
     private var missingBlock: HealthJSON.Issue? {
         let current = parts.view.current
+        // Before a restart's first block, the record's last votes belong to the old chain.
+        guard parts.genesis.continuation == nil || current.head.height > parts.genesis.height else {
+            return nil
+        }
         let isMissing = parts.signing.history?.lacksFinalizedBlock(
             after: (current.instance.epoch, current.instance.lastView(at: current.head)),
             in: parts.blocks)

@@ -66,9 +66,22 @@ actor RemoteSigner {
         }
     }
 
-    /// Whether the session is known to be current, so that no successor can have voted.
-    func holdsSession() -> Bool {
-        if case .status = try? connection.send(.status(session: session)) { true } else { false }
+    /// Tells the signer of a vote that this node did not request, so that it outlasts a restart.
+    ///
+    /// - Returns: whether the session is known to be current, so that no successor can have voted.
+    func announce(_ vote: UnknownVote, in instance: Instance) -> Bool {
+        var last = report.withLock { $0.value }
+        if vote.place.epoch == instance.epoch {
+            let unknown = Candidate(parentView: .zero, blockHash: .zero)
+            last.votes = [
+                .init(
+                    instance: instance.id, epoch: instance.epoch, view: vote.place.view,
+                    candidate: unknown)
+            ]
+        }
+        let reply = try? connection.heartbeat(session: session, last, isObserving: false)
+        guard case .status = reply else { return false }
+        return true
     }
 
     /// Learns of new keys and of a promotion. Returns false if the signer does not reply.
@@ -95,9 +108,6 @@ actor RemoteSigner {
         }
         guard reply != .fenced else { throw .fenced }
         guard reply != .unavailable else {
-            for old in waiting.dropLast(Self.waitingMax) {
-                loop.send(.replica(old.outcome(of: reply, signatures: signatures)))
-            }
             waiting = waiting.suffix(Self.waitingMax)
             nextAttempt = MonotonicClock.now().advanced(byMilliseconds: Self.heartbeatMilliseconds)
             return true

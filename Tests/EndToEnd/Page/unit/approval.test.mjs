@@ -122,8 +122,6 @@ test('a ballot can tick a bid that is not a finalist, but the bid has lost', asy
   assert.doesNotMatch(form(round()), /finalist|Lost/);
   assert.match(mainText(approvalRows([0, 1], reopened)), /Roof.*\(lost\).*Pier[^(]*$/);
   assert.equal(verdict(reopened).lines[1].share, '1');
-  assert.match(form(withFinalists([])), /cannot pass/);
-  assert.equal(verdict(withFinalists([])).brief, 'Cannot pass');
   assert.equal(fewTicksWarning({ ...election(), tally: reopened.tally }, 1), false);
 });
 

@@ -170,23 +170,17 @@ test('only a finalist can lead, and the tally follows it even if it fails', () =
   assert.deepEqual(count(), [[0, 1], 1, 1]);
   assert.deepEqual(count([0]), [[0], 0, 0]);
   assert.deepEqual(count([2]), [[], 2, undefined]);
-  assert.deepEqual(count([]), [[], 0, undefined]);
 });
 
-test('without finalists, no screen claims that a passing tally passes', async () => {
-  const { verdict } = await module('model/governance/tally');
+test('a finalist is named in the ballot, and every other option has lost', async () => {
   const { rankingForm } = await module('components/ballot-forms');
   const { headsOf, rankedResults } = await module('components/results');
-  const ranked = { matrix: proposal.tally.ranked.matrix, qualified: [] };
-  const tally = { ...proposal.tally, ranked, passing: false, secondCall: undefined };
-  const open = { ...proposal, status: 'voting', tally };
-  assert.equal(verdict(open).brief, 'Passing');
-  tally.finalists = [];
-  assert.match(mainText(proposalList([open])), /Cannot pass/);
+  const open = { ...proposal, status: 'voting', tally: { ...proposal.tally, finalists: [1] } };
   const data = { proposal: open, weight: { power: '1' } };
-  assert.match(mainText(rankingForm({ data, state: {}, query: new Map() })), /cannot pass/);
+  const form = mainText(rankingForm({ data, state: {}, query: new Map() }));
+  assert.match(form, /Only the finalist/);
   const text = mainText(rankedResults(data, '', headsOf(data)));
-  assert.equal(text.match(/Lost/g).length, proposal.options.length);
+  assert.equal(text.match(/Lost/g).length, proposal.options.length - 1);
 });
 
 test('a preview replaces the earlier ballot or the representative’s', () => {

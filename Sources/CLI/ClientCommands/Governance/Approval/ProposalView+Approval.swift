@@ -44,10 +44,7 @@ extension ProposalView {
             return []
         }
         let list = finalists.map { "#\(Int($0) + 1)" }.joined(separator: ", ")
-        let text =
-            list.isEmpty
-            ? "none; it is too late for a new winner" : "\(list); no other can win any longer"
-        return [.field("finalists", text)]
+        return [.field("finalists", "\(list); only they can win, even if they do not lead now")]
     }
 
     /// The review of an approval ballot.

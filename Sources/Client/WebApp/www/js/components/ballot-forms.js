@@ -3,12 +3,10 @@
 
 import { rankedResult, rejectingRest } from '../client/index.js';
 import {
-  NO_FINALISTS,
   approvalProblem,
   choiceNoun,
   choicesOf,
   fewTicksWarning,
-  hasNoFinalists,
 } from '../model/governance/governance.js';
 import { chain } from '../model/session.js';
 import { html } from './dom.js';
@@ -62,7 +60,6 @@ function preview({ proposal, weight }, ranks) {
 function finalistsNotice(proposal) {
   const { finalists, ranked } = proposal.tally;
   if (!finalists) return null;
-  if (hasNoFinalists(proposal)) return note('care', 'alert', NO_FINALISTS);
   const text = ranked
     ? [
         ['Only the finalist, ', userText(proposal.options[finalists[0]].label), ', can still win'],

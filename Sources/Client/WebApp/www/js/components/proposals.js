@@ -5,8 +5,8 @@ import { hasOversight, hasPart, hasRule, isRanked, rankedResult, winnerOf }
 import { chainNow } from '../model/clock.js';
 import { capital, date, duration, exact, grouped, left, part, ratioPercent }
   from '../model/text/format.js';
-import { NO_FINALISTS, approvalPollOf, canCastBallot, choiceCount, expectsSecondCall,
-  hasNoFinalists, hasVacancyFilledBy, isCharterPoll, isLive, isRatification, isSeating,
+import { approvalPollOf, canCastBallot, choiceCount, expectsSecondCall,
+  hasVacancyFilledBy, isCharterPoll, isLive, isRatification, isSeating,
   isSuspension, needsRatification, outflowWaitEnd, petitionNeeded, roundOf, seatsOf }
   from '../model/governance/governance.js';
 import { shownUnit } from '../model/light/seal.js';
@@ -348,7 +348,7 @@ export function leaderText(proposal) {
   const leader = options[expectsSecondCall(tally) ? rankedResult(proposal).best
     : tally.ranked.leader];
   return leader ? [userText(leader.label), ` is leading${tally.tie ? ' by the tie-break' : ''}.`]
-    : hasNoFinalists(proposal) ? NO_FINALISTS : 'No option qualifies yet.';
+    : 'No option qualifies yet.';
 }
 
 /**

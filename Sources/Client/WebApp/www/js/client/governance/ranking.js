@@ -115,8 +115,8 @@ function schulzeWinners(matrix, candidates) {
  */
 export function countRanked(vote, matrix) {
   const none = matrix.length - 1;
-  const all = vote.finalists?.length ? vote.finalists : [...Array(none).keys()];
-  const qualified = (vote.finalists ?? all).filter((index) => {
+  const all = vote.finalists ?? [...Array(none).keys()];
+  const qualified = all.filter((index) => {
     const tally = { ...vote.tally, yes: matrix[index][none], no: matrix[none][index] };
     return countVote({ ...vote, tally }).passing;
   });

@@ -471,14 +471,6 @@ export function approvalProblem(proposal, approved) {
  */
 export const hasLost = ({ tally }, index) => tally?.finalists?.includes(index) === false;
 
-/**
- * Nothing led when the finalists were fixed, so no tally can pass the vote.
- * @param {Fields} proposal
- */
-export const hasNoFinalists = ({ tally }) => tally.finalists?.length === 0;
-
-export const NO_FINALISTS = 'This vote cannot pass: it is too late for a new winner.';
-
 /** @type {(proposal: Fields, count: number) => string | false} */
 export const fewTicksWarning = ({ election, tally }, count) =>
   Boolean(election) &&

@@ -3,8 +3,7 @@
 
 import { answers, byAnswer, countElection, countVote } from '../../client/index.js';
 import { capital, percent, ratioPercent } from '../text/format.js';
-import { NO_FINALISTS, choiceCount, choiceNoun, expectsSecondCall, hasLost, hasNoFinalists }
-  from './governance.js';
+import { choiceCount, choiceNoun, expectsSecondCall, hasLost } from './governance.js';
 import { chain } from '../session.js';
 
 /** The answers that approval is measured against. */
@@ -115,12 +114,6 @@ export function verdict(proposal, weight, given) {
     return { votes, lines, failing, brief: 'Second call expected', fact: given
       ? `With your ${capital(given)} vote, it would pass at a second call unless opposed.`
       : 'Will pass at a second call unless opposed.' };
-  }
-  if (hasNoFinalists(proposal)) {
-    const line = { id: 'finalists', name: 'Finalists', isMet: false, share: 'none',
-      of: `the ${choiceNoun(proposal)}s`, threshold: '1 required', state: 'Too late for a winner' };
-    return { votes, lines: [...lines, line], failing: line, isReduced, fact: NO_FINALISTS,
-      brief: 'Cannot pass' };
   }
   const hasVotes = answers.some((answer) => votes[answer]);
   const facts = {
