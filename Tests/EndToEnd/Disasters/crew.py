@@ -4,16 +4,18 @@ import itertools
 import json
 import re
 import shutil
+import signal
 import time
 from contextlib import suppress
 from dataclasses import dataclass, field
 from http.client import HTTPException
 from subprocess import TimeoutExpired
+from unittest.mock import patch
 
 from harness.expect import DEADLINE_SECONDS, wait_for
 from harness.node import Node
+from harness.sandbox import Result
 
-NEVER_VOTED = "--never-voted-on-new-chain"
 SETTLE_SECONDS = 2  # A health problem must last this long before anyone acts on it.
 PATIENCE_SECONDS = 60  # With no advice left to follow.
 STEPS_MAX = 40
@@ -53,6 +55,8 @@ def refusal(node, text):
 class Crew:
     def __init__(self, cluster, hosts):
         self.cluster, self.hosts, self.nodes = cluster, hosts, cluster.validators
+        self.faults = hosts.faults  # Runs the procedures' commands, and may interrupt them.
+        self.can_warp = "development.conditions" in cluster.settings
         self.genesis = cluster.output("genesis hash")  # The published hash.
         self.restarts = []
         self.mistakes = set()
@@ -68,8 +72,9 @@ class Crew:
 
     def back_up(self, nodes):
         for node in nodes:
-            self.backups[node] = self.cluster.directory / f"backup{next(self.numbers)}"
-            node.output(f"backup create {self.backups[node]}")
+            backup, result = self.create("backup create {}", "backup", node)
+            assert result.returncode == 0, result.stderr
+            self.backups[node] = self.cluster.directory / backup
 
     def renew_backups(self):
         if "forgotten_backup" not in self.mistakes:
@@ -96,8 +101,29 @@ class Crew:
     def restore_homes(self):
         for node in self.nodes:
             if not node.home.exists():
-                node.output(f"backup restore {self.backups[node]}")
+                self.faults.run(f"backup restore {self.backups[node]}", node)
                 node.start(wait=False)
+
+    def migrate(self, nodes: list[Node]) -> None:
+        """Moves the validators to new homes and addresses, all at the same time."""
+        self.stop(nodes)
+        for node in nodes:
+            old, new = node.home, Node(self.cluster, f"{node.name}-{next(self.numbers)}")
+            node.home, node.peer, node.host, node.api = new.home, new.peer, new.host, new.api
+            node.init(f"--genesis {old}/genesis.json")
+            self.faults.run(f"validator export {new.name}.key --node-home {old}")
+            self.faults.run(f"validator import {new.name}.key --node-home {node.home}")
+            (self.cluster.directory / f"{new.name}.key").unlink()
+        for node in nodes if len(nodes) > 1 else []:
+            node.configure({"p2p.known": ",".join(n.peer for n in nodes if n is not node)})
+        for node in nodes:
+            node.start(wait=False)
+        for node in nodes:
+            node.wait_blocks(1)
+            assert not (refused := self.send(node, f"validator edit --endpoint {node.peer}")), (
+                refused
+            )
+        self.back_up(nodes)
 
     def halt(self, height):
         self.stop(self.nodes)
@@ -108,9 +134,8 @@ class Crew:
             node.wait("the API", node.status)
 
     def stop_crash_loop(self) -> None:
-        file = f"crash{next(self.numbers)}"
-        reports = [node.output(f"snapshot create {file}-{node.name}") for node in self.nodes]
-        height = max(int(json.loads(report)["height"]) for report in reports)
+        reports = [self.create("snapshot create {}", "crash", node)[1] for node in self.nodes]
+        height = max(int(json.loads(report.stdout)["height"]) for report in reports)
         self.halt(height)
         for node in self.nodes:
             node.wait_height(height)
@@ -129,7 +154,7 @@ class Crew:
             elif start is None:
                 start = self.height(), self.epoch()
             # Votes that a validator missed can still jail it when the epoch ends.
-            elif self.epoch() > start[1] and self.all_vote(start[0]):
+            elif (self.epoch() > start[1] or not self.can_warp) and self.all_vote(start[0]):
                 self.may_have_voted |= set(self.reachable())
                 return
             is_settled = all(now - since > SETTLE_SECONDS for since in seen.values())
@@ -203,6 +228,8 @@ class Crew:
         is_new = bool(self.restarts) and node not in self.may_have_voted
         if "timedatectl set-ntp true" in text:
             yield self.set_clock
+        if re.search(r"snapshot create FILE --height \d+", text):
+            yield self.go_back
         if offline & self.hosts.down.keys():
             yield self.contact
         if "restart the chain instead" in text and offline & self.lost_records:
@@ -219,8 +246,9 @@ class Crew:
                 yield self.restore_keys
         if "althing validator resume" in text and self.statuses.keys() - {node}:
             yield self.resume
-        if "--i-lost-state" in text:
-            yield self.start_without_record
+        # BackupsAndRecovery.md lists resuming without evidence as the last choice.
+        if advice.code == "signer.record_missing":
+            yield self.sit_out
         if "althing validator rotate-key" in text and node.running:
             yield self.rotate_key
         # RecoverAChain.md lists lost keys as a reason to restart.
@@ -234,7 +262,10 @@ class Crew:
     # Remedies. Each returns the refusal that it met, if any.
 
     def set_clock(self, node, _):
-        self.hosts.set_clock(node)
+        self.faults.set_clock(node, 0)
+
+    def go_back(self, _: Node, text: str) -> None:
+        self.restart(int(re.findall(r"--height (\d+)", text)[-1]))
 
     def contact(self, _, text):
         """The runbook restarts a chain that stalls without validators who cannot return."""
@@ -273,20 +304,24 @@ class Crew:
 
     def resume(self, node, _):
         self.stop([node])
-        name, peer = f"resume{next(self.numbers)}", self.peer_of(node)
-        command = f"validator resume --node-home {node.home} --node {peer.api} --yes"
-        process = self.cluster.spawn(name, [node.binary, *command.split()], node.env)
-        log = self.cluster.directory / f"{name}.log"
+        command = f"validator resume --node-home {node.home} --node {self.peer_of(node).api} --yes"
 
         def note():
             return Advice(node, "resume", log.read_text())
 
-        # While it waits for other validators, its note may already say what to do.
-        wait_for("resume", lambda: process.poll() is not None or any(self.remedies(note())))
-        with suppress(TimeoutExpired):
-            process.wait(0.5)
-        process.terminate()
-        status = process.wait()
+        def has_news() -> bool:
+            """While it waits for other validators, its note may already say what to do."""
+            return process.poll() is not None or any(self.remedies(note()))
+
+        for kill in self.faults.attempts(command):
+            log = self.cluster.directory / f"resume{next(self.numbers)}.log"
+            process = self.cluster.spawn(log.stem, [node.binary, *command.split()], node.env | kill)
+            wait_for("resume", has_news)
+            with suppress(TimeoutExpired):
+                process.wait(0.5)
+            process.terminate()
+            if (status := process.wait()) != -signal.SIGKILL:
+                break
         node.start(wait=False)
         if status == 0:
             return self.lost_records.discard(node)
@@ -294,9 +329,16 @@ class Crew:
             node.wait("the API", node.status)
         return note() if status < 0 else refusal(node, log.read_text())
 
-    def start_without_record(self, node, _):
-        self.stop([node])
-        node.start("--i-lost-state", wait=False)
+    def sit_out(self, node: Node, _: str) -> Advice | None:
+        # The command tries the default node, so this profile names an address where none runs.
+        profile = self.cluster.directory / "offline"
+        profile.mkdir(exist_ok=True)
+        (profile / "client.toml").write_text(f'node = "{node.api}"\n')
+        with patch.dict(self.cluster.environment, ALTHING_HOME=str(profile)) as environment:
+            del environment["ALTHING_NODE"]
+            result = self.faults.attempt(f"validator resume --node-home {node.home} --yes")
+        node.start(wait=False)
+        return refusal(node, result.stderr) if result.returncode else None
 
     def rotate_key(self, node, _=""):
         self.stale_backups.add(node)
@@ -323,11 +365,11 @@ class Crew:
             assert node.get("offences")["items"] == [], "a validator double-signed"
         sources = sorted(self.statuses, key=lambda node: -self.statuses[node]["height"])
         self.stop(self.reachable())
-        snapshot = f"restart{next(self.numbers)}.snapshot"
         flags = f"--height {height}" if height else ""
         # A node that is still starting has no status, but may be the only one with the block.
         for node in [*sources, *self.reachable()]:
-            if (result := node.attempt(f"snapshot create {snapshot} {flags}")).returncode == 0:
+            snapshot, result = self.create(f"snapshot create {{}} {flags}", "snapshot", node)
+            if result.returncode == 0:
                 break
         assert result.returncode == 0, result.stderr
         if self.errs("wrong_without"):
@@ -360,29 +402,32 @@ class Crew:
             node.start(wait=False)
 
     def derive(self, restart, flags=""):
-        file = f"restart{next(self.numbers)}.json"
         flags += f" {restart.amendments}"
         flags += "".join(f" --without {name}" for name in sorted(restart.without))
         flags += "".join(f" --replace-key {key}" for key in restart.keys.values())
         command = f"genesis continue {restart.snapshot} --genesis {restart.old_file} {flags}"
-        return file, self.cluster.run(f"{command} --write-to {file}")["hash"]
+        file, result = self.create(f"{command} --write-to {{}}", "genesis")
+        if "--keep-moved-stake" in result.stderr:  # These members flee a failing validator.
+            file, result = self.create(f"{command} --keep-moved-stake --write-to {{}}", "genesis")
+        assert result.returncode == 0, result.stderr
+        return file, json.loads(result.stdout)["hash"]
 
     def switch(self, node, index, is_careless=False, file=None):
         """Returns whether the operator has replaced a key, and asks for a corrected restart."""
         restart, is_last = self.restarts[index], index == len(self.restarts) - 1
         command = f"snapshot restore {restart.snapshot} --genesis {file or restart.file} --yes"
-        result = node.attempt(command)
+        result = self.faults.attempt(command, node)
         if "intermediate genesis" in result.stderr and index > 0:
             self.switch(node, index - 1, is_careless=True)
-            result = node.attempt(command)
+            result = self.faults.attempt(command, node)
         if result.returncode and "with --replace-genesis" in result.stderr:
-            result = node.attempt(f"{command} --replace-genesis")
+            result = self.faults.attempt(f"{command} --replace-genesis", node)
         assert result.returncode == 0, self.story("the switch failed", [result.stderr])
         for warning in [] if is_careless else re.findall("warning: .*", result.stderr):
             self.steps.append(f"{node.name} {warning}")
-            if NEVER_VOTED in warning:
+            if resume := re.search("`althing (validator resume .*?)`", warning):
                 if is_last and node not in self.may_have_voted:
-                    node.output(f"{command} {NEVER_VOTED}")
+                    self.faults.run(f"{resume[1]} --yes")
                     self.lost_records.discard(node)
             elif "from a backup" in warning and self.is_in_backup(node, warning):
                 self.restore_keys(node)
@@ -398,6 +443,15 @@ class Crew:
         return False
 
     # Helpers
+
+    def create(self, command: str, prefix: str, node: Node | None = None) -> tuple[str, Result]:
+        """Fills in a new file name, and another if a killed attempt has completed that file."""
+        file = f"{prefix}{next(self.numbers)}"
+        result = self.faults.attempt(command.format(file), node)
+        if "error[file.exists]" in result.stderr:
+            file = f"{prefix}{next(self.numbers)}"
+            result = (node or self.cluster).attempt(command.format(file))
+        return file, result
 
     def errs(self, mistake):
         """True once for each of the round's mistakes."""

@@ -5,6 +5,9 @@ from dataclasses import dataclass, field
 
 NAMES = ["v1", "v2", "v3", "v4"]
 ROUNDS = 2
+# Release 0.5 leads these seeds in a circle, so their plans stay as they were.
+REGRESSIONS = {14: "two restored validators", 52: "going back past a rotation"}
+INCIDENTS = ["clock_step", "migrations", "second_start", "duplicate_key"]
 MISTAKES = [
     "forgotten_backup",  # After a rotation or a restart.
     "forgotten_flag",  # The operators overlook the warnings of their first switch.
@@ -25,6 +28,13 @@ class Round:
     long_outages: list[str] = field(default_factory=list)  # Until the others have recovered.
     clocks: dict[str, str] = field(default_factory=dict)  # "slow" or "fast".
     mistakes: list[str] = field(default_factory=list)
+    moved_stake: bool = False  # A member redelegates just before the long outages.
+    interruptions: int = 0  # The seed of the points at which commands are killed, if any.
+    # Incidents strike a healthy chain, one after the other.
+    clock_step: bool = False  # All clocks jump an hour ahead, and are then corrected.
+    migrations: list[str] = field(default_factory=list)
+    second_start: list[str] = field(default_factory=list)  # While `data` is moved aside.
+    duplicate_key: list[str] = field(default_factory=list)
     # Only the drill uses these.
     lost_keys: list[str] = field(default_factory=list)  # Also from the backups.
     pause: bool = False  # Whether the restart after an exploit pauses transfers.
@@ -44,9 +54,26 @@ DRILL = {
 }
 
 
-def plan(seed):
+def plan(seed: int) -> tuple[str, list[Round]]:
+    """The kind of chain, and its rounds."""
     generator = random.Random(seed)
-    return [draw(generator) for _ in range(ROUNDS)]
+    rounds = [draw(generator) for _ in range(ROUNDS)]
+    if seed in REGRESSIONS:
+        return "rehearsal", rounds
+    # The other faults lead to jail terms, which a `main` chain cannot skip.
+    kind = generator.choice(["rehearsal", "rehearsal", "rehearsal", "main"])
+    for index in range(ROUNDS):
+        if kind == "main" or generator.random() < 0.3:
+            rounds[index] = draw_incidents(generator)
+        rounds[index].moved_stake = bool(rounds[index].long_outages) and generator.random() < 0.5
+        rounds[index].interruptions = generator.choice([0, generator.randint(1, 9999)])
+    return kind, rounds
+
+
+def draw_incidents(generator: random.Random) -> Round:
+    one = [generator.choice(NAMES)]
+    values = zip(INCIDENTS, [True, generator.choice([one, NAMES]), one, one], strict=True)
+    return Round(**dict(generator.sample(list(values), 2)))
 
 
 def draw(generator):

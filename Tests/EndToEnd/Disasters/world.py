@@ -2,30 +2,34 @@
 
 import shutil
 import signal
+import time
+from pathlib import Path
 
 import bug
 from community import DAY, Community
 from crew import Crew
+from faults import Faults
 from harness.api import items
-from harness.expect import equal, wait_for
+from harness.expect import DEADLINE_SECONDS, equal, wait_for
 from harness.node import Node
-from health_harness import Machine
 
 ALT = 1_000_000
+CLOCK_SECONDS = {"slow": -8, "fast": 8, "step": 3600}
 PARAMETERS = {
     "consensus.blockInterval": "150ms",
     "consensus.idleInterval": "150ms",
     "consensus.leaderTimeoutExtra": "500ms",
     "consensus.advanceTimeoutExtra": "500ms",
 }
+LONG_EPOCHS = {"consensus.epochLength": 3600}  # No epoch ends, so nobody is jailed.
 
 
 class Hosts:
     """The machines, as far as their operators can act on them."""
 
-    def __init__(self):
+    def __init__(self, faults: Faults) -> None:
         self.down = {}  # Node -> whether its operator can bring the host back.
-        self.machines = {}
+        self.faults = faults
 
     def repair(self, node):
         """Returns whether the host is up."""
@@ -34,30 +38,22 @@ class Hosts:
             node.start(wait=False)
         return node not in self.down
 
-    def break_clock(self, node, kind):
-        """Shifts the system clock, because the health check ignores a development offset."""
-        if node not in self.machines:
-            self.machines[node] = Machine(node)
-            node.restart()
-        (self.machines[node].directory / f"{kind}-clock").touch()
-
-    def set_clock(self, node):
-        for fault in self.machines[node].directory.glob("*-clock") if node in self.machines else []:
-            fault.unlink()
-
 
 class World:
-    def __init__(self, cluster, is_drill):
-        self.cluster, self.hosts = cluster, Hosts()
+    def __init__(self, cluster, kind, is_drill):
+        self.cluster, self.kind, self.faults = cluster, kind, Faults(cluster)
+        self.hosts = Hosts(self.faults)
         self.nodes = cluster.found(
-            kind="rehearsal",
-            parameters=PARAMETERS,
+            kind=kind,
+            parameters=PARAMETERS | (LONG_EPOCHS if kind == "main" else {}),
             settings={"disk.keep": "archive", "snapshots.interval": 0},
             treasury=1000,
         )
         self.payee = cluster.run("keys new payee --unencrypted")["address"]
         self.payments = []  # Heights and amounts that no restart may undo.
         self.crew = Crew(cluster, self.hosts)
+        for node in self.nodes:
+            self.faults.attach(node)
         cluster.start()
         self.community = Community(cluster) if is_drill else None
         self.crew.back_up(self.nodes)
@@ -68,7 +64,7 @@ class World:
     def play(self, plan):
         self.cluster.record(f"# {plan}")
         crew, hosts = self.crew, self.hosts
-        crew.mistakes = set(plan.mistakes)
+        crew.mistakes, self.faults.seed = set(plan.mistakes), plan.interruptions
         good = {"before": self.pay()}
         crew.rotate(self.named(plan.rotations), plan.switch_key)
         good["after"] = self.pay()
@@ -76,8 +72,22 @@ class World:
             self.pay()
         self.cluster.assert_safe()
 
+        for node in self.named(plan.duplicate_key):
+            self.duplicate_key(node)
+        if plan.migrations:
+            self.migrate(self.named(plan.migrations))
+        if plan.clock_step:
+            self.step_clocks()
+        for node in self.named(plan.second_start):
+            self.start_twice(node)
+
+        if plan.moved_stake:
+            source = plan.long_outages[0]
+            target = next(node.name for node in self.nodes if node.name not in plan.long_outages)
+            self.cluster.send(f"stake delegate {source} 1000alt", "alice")
+            self.cluster.send(f"stake redelegate {source} {target} all", "alice")
         for node in self.named(plan.clocks):
-            hosts.break_clock(node, plan.clocks[node.name])
+            self.faults.set_clock(node, CLOCK_SECONDS[plan.clocks[node.name]])
         if plan.exploit:
             crew.halt(self.cluster.height() + 20)
         for node in self.named(plan.lost_disks + plan.short_outages + plan.long_outages):
@@ -106,6 +116,71 @@ class World:
         self.cluster.assert_safe()
         if self.community:
             self.community.balance_the_books()
+
+    def start_twice(self, node: Node) -> None:
+        """The operator moves `data` aside and starts the node, forgetting that it still runs."""
+        data, aside = node.home / "data", node.home / "data.old"
+        data.rename(aside)
+        self.expect_refusal(node.home, "in use by another process")
+        assert not (data / "db/LOCK").exists(), "a refused start created a database"
+        self.crew.stop([node])
+        shutil.rmtree(data, ignore_errors=True)  # The first node saves its state tree there.
+        aside.rename(data)
+        node.output("db check")
+        node.start()
+        self.crew.recover()
+
+    def duplicate_key(self, node: Node) -> None:
+        """A disk snapshot starts beside the original. Then the operator keeps only the copy."""
+        twin = Node(self.cluster, f"twin{next(self.crew.numbers)}")
+        node.process.send_signal(signal.SIGSTOP)
+        shutil.copytree(node.home, twin.home, symlinks=True)
+        node.process.send_signal(signal.SIGCONT)
+        addresses = {"p2p.listen": twin.peer, "api.listen": twin.host}
+        twin.configure(addresses | {"signer.watchMilliseconds": 10_000})
+        self.expect_refusal(twin.home, "node.keyInUse")
+        node.kill()
+        # The original settings have no startup check, so only the home can remember the duplicate.
+        shutil.copy(node.home / "althing.toml", twin.home)
+        shutil.rmtree(node.home)
+        twin.home.rename(node.home)
+        node.start(wait=False)
+        equal(node.wait_exit(), 70)
+        assert "Listening for peers" not in node.log(), "the restart forgot the duplicate key"
+        self.crew.recover()
+
+    def migrate(self, nodes: list[Node]) -> None:
+        self.cluster.assert_safe()
+        homes, last = [node.home for node in nodes], max(self.cluster.hashes)
+        self.crew.migrate(nodes)
+        for node, home in zip(nodes, homes, strict=True):
+            self.expect_refusal(home, "validator.exported")
+            equal(node.get(f"blocks/{last}")["hash"], self.cluster.hashes[last])
+        self.crew.recover()
+
+    def step_clocks(self) -> None:
+        """A `dev` chain follows the step, and stalls once it is corrected. Others ignore it."""
+        restarts, is_main = len(self.crew.restarts), self.kind == "main"
+        for offset in CLOCK_SECONDS["step"], 0:
+            for node in self.nodes:
+                self.faults.set_clock(node, offset)
+            for node in self.nodes:
+                if is_main == bool(offset):
+                    node.wait_problem("clock")
+                    equal(node.health()["healthy"], False)
+                if is_main or offset:
+                    node.wait_blocks(5)
+                if is_main:
+                    assert node.get("blocks/latest")["timeMs"] < 1000 * (time.time() + 30)
+        self.crew.recover()
+        equal(len(self.crew.restarts) > restarts, not is_main)
+
+    def expect_refusal(self, home: Path, message: str) -> None:
+        name = f"refused{next(self.crew.numbers)}"
+        process = self.cluster.spawn(name, [self.cluster.binary, "node", "start", "--home", home])
+        process.wait(DEADLINE_SECONDS)
+        log = (self.cluster.directory / f"{name}.log").read_text()
+        assert process.returncode and message in log, log[-2000:]
 
     def lose_keys(self, nodes: list[Node]) -> None:
         for node in nodes:
