@@ -92,6 +92,7 @@ tests:
       - {series: 'althing_signer_problem{cause="active_node"}', values: '1x30'}
       - {series: 'althing_signer_problem{cause="disk"}', values: '1x30'}
       - {series: 'althing_signer_problem{cause="stuck"}', values: '1x30'}
+      - {series: 'althing_health_problem{cause="signer_key"}', values: '1x30'}
       - {series: 'althing_signer_problem{cause="standby"}', values: '1x30'}
       - {series: 'althing_signer_problem{cause="refusals"}', values: '1x30'}
       - {series: 'althing_signer_problem{cause="key_in_use"}', values: '1x30'}
@@ -107,6 +108,7 @@ tests:
           - {labels: '{alertname="AlthingSignerUnhealthy"}', value: 3}
           - {labels: '{alertname="AlthingStandbyNotReady"}', value: 1}
           - {labels: '{alertname="AlthingKeyInUse"}', value: 1}
+          - {labels: '{alertname="AlthingSignerKeyUnavailable"}', value: 1}
           - {labels: '{alertname="AlthingSignerSlow"}', value: 1}
           - {labels: '{alertname="AlthingSignerRefuses"}', value: 1}
           - {labels: '{alertname="AlthingFailedOver"}', value: 1}
@@ -146,13 +148,14 @@ tests:
   - name: annotations name the node and the fault
     interval: 1m
     input_series:
-      - {series: 'althing_p2p_clock_offset_seconds{instance="a:7070", job="althing"}', values: '-3x30'}
+      # A step that all clocks share leaves no offset.
+      - {series: 'althing_p2p_clock_offset_seconds{instance="a:7070", job="althing"}', values: '0x30'}
       - {series: 'althing_health_problem{cause="clock", instance="a:7070", job="althing"}', values: '1x30'}
     alert_rule_test:
       - alertname: AlthingClockWrong
         eval_time: 10m
         exp_alerts:
-          - exp_labels: {severity: critical, instance: 'a:7070', job: althing}
+          - exp_labels: {severity: critical, cause: clock, instance: 'a:7070', job: althing}
             exp_annotations:
-              summary: The clock of a:7070 is 3 seconds off.
-              description: 'Check time synchronization with `timedatectl` or `chronyc tracking`.'
+              summary: The clock of a:7070 or the chain's time is wrong.
+              description: 'Run `althing doctor` before you restart the node.'

@@ -247,6 +247,11 @@ def old_signer_copy(cluster):
     signer.stop()
     node.stop()
     wait_key_in_use(old.start(), standby)
+    # A standby's claim does not outlast a restart, but the standby repeats it.
+    standby.stop()
+    old.stop()
+    assert "key_in_use" not in old.start().problems()
+    wait_key_in_use(old, standby.start())
     # The advice clears it.
     old.stop()
     old.output(f"resume --node {cluster.validators[1].api} --yes")
@@ -260,7 +265,7 @@ def old_signer_copy(cluster):
 @trial
 def old_signer_copy_stops_signing(cluster):
     """The node keeps its session, so it cannot tell by itself that the record went back."""
-    signer, node, _ = start(cluster, "manual")
+    signer, node, standby = start(cluster, "manual")
     old = copy_signer(signer)
     wait_active(node)
     node.wait_blocks(8)
@@ -271,6 +276,18 @@ def old_signer_copy_stops_signing(cluster):
     node.wait_blocks(4)
     equal((old.home / "signed-votes").read_bytes(), record)
     cluster.assert_safe()
+
+    # No node is left to repeat the claim.
+    node.stop()
+    standby.stop()
+    for stop in (old.kill, old.stop):
+        stop()
+        equal(old.start().problems()["key_in_use"]["severity"], "critical")
+    old.stop()
+    cluster.output(f"{old.resume_command} --node {cluster.validators[1].api} --yes")
+    assert "key_in_use" not in old.start().problems()
+    wait_active(node.start())
+    assert_unharmed(cluster)
 
 
 @trial

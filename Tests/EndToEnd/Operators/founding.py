@@ -11,6 +11,7 @@ import subprocess
 import time
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
+from decimal import Decimal
 from fractions import Fraction
 from http.client import HTTPSConnection
 from urllib.parse import urlsplit
@@ -126,6 +127,7 @@ def ten_commands(cluster):
         ("members' 10000 HBR", "50000"),
         ("expect to vote", "3%"),
         ("at least 6.25%", "30%"),
+        ("Yearly inflation", ""),
         ("Launch time", "now"),
         ("validators", ""),
         ("URL", "https://dao.example.org"),
@@ -141,6 +143,9 @@ def ten_commands(cluster):
     launch(nodes, summary)
     nodes[0].wait_height(1)
     equal(int(nodes[0].get("gov/params/gov.committeeDelay")["value"]), 3 * 86_400_000)
+    for end in ("Min", "Max"):
+        rate = nodes[0].get(f"gov/params/staking.inflation{end}")["value"]
+        equal(Fraction(int(rate["numerator"]), int(rate["denominator"])), Fraction(2, 100))
     link = re.search(r"https://[^\s\"]+", read(cluster, LINKS))[0]
     (cluster.directory / "link").write_text(link)
     cluster.send("invite accept --link-file link --validator v1", "alice")
@@ -170,7 +175,7 @@ def corrections(cluster):
     cluster.expect_error(command, "omit --new-key")
     command = command.replace("--new-key", "")
     cluster.output(f"{command} --self-bond 9999")
-    assert "v1 takes a self-bond of 9999 ALT" in cluster.attempt(CREATE).stderr
+    assert "self-bond of 9999 ALT exceeds the planned" in cluster.attempt(CREATE).stderr
     cluster.output(command)
     equal(read(cluster, "entries/v1.json"), entry)
 
@@ -193,6 +198,62 @@ def corrections(cluster):
     for command in [f"add-accounts members.csv {columns}", "collect entries", "check"]:
         result = cluster.attempt(f"genesis {command} --genesis draft.json", check=True)
     assert "earlier genesis hash" not in result.stderr
+
+
+@trial(gate=True)
+def greedy_entries(cluster):
+    """An entry may take the planned self-bond and 20% commission, but no more."""
+    write_members(cluster)
+    cluster.output(f"{CREATE} {ANSWERS}")
+    *_, node = prepare(cluster, "v1", "v2", "v3", "v4")
+    command = instructions(node)[0].replace("--new-key", "")
+    bond = Decimal(re.search(r"--self-bond ([\d.]+)", command)[1])
+    over = bond + Decimal("0.000001")
+    for flags, reason in {
+        "--self-bond 2500000alt": f"self-bond of 2500000 ALT exceeds the planned {bond} ALT",
+        f"--self-bond {over}alt": f"self-bond of {over} ALT exceeds the planned {bond} ALT",
+        "--commission 100%": "commission of 100% exceeds 20%",
+        "--commission 20.01%": "commission of 20.01% exceeds 20%",
+    }.items():
+        cluster.output(f"{command} {flags}")
+        result = cluster.attempt(CREATE, check=True)
+        assert f"skipped entries/v4.json: its {reason}" in result.stderr, result
+        assert "3 of 4" in result.stdout and not cluster.genesis.exists(), result
+    cluster.output(f"{command} --commission 20%")
+    assert "v4 (20% commission)" in " ".join(cluster.output(CREATE).split())
+    validators = json.loads(read(cluster, "genesis.json"))["validators"]
+    equal([int(each["selfBond"]) for each in validators], [bond * 10**6] * 4)
+
+
+@trial(gate=True)
+def inflation(cluster):
+    def plan(flags=""):
+        """Returns the plan's text, and the draft's lowest and highest rate in percent."""
+        text = " ".join(cluster.output(f"{CREATE} {flags}").split())
+        parameters = json.loads(read(cluster, "draft.json"))["parameters"]
+        rates = [parameters[f"staking.inflation{end}"] for end in ("Min", "Max")]
+        return text, [Fraction(r[:-1]) if r.endswith("%") else 100 * Fraction(r) for r in rates]
+
+    write_members(cluster)
+    cluster.output(f"{CREATE} {ANSWERS}")
+    bond = Decimal(re.search(r"--self-bond ([\d.]+)", read(cluster, "operators.txt"))[1])
+    supply = 10_000 + 50_000 + 4 * bond
+    ranged = "--set staking.inflationMin=7% --set staking.inflationMax=20%"
+    for flags, words, rates in [
+        ("", f"2% a year: at first up to {supply / 50} ALT a year", [2, 2]),
+        ("--inflation 0", "none; stakers earn only fees", [0, 0]),
+        ("--inflation 50%", f"50% a year: at first up to {supply / 2} ALT", [50, 50]),
+        ("--inflation 2.5%", f"2.5% a year: at first up to {supply / 40} ALT", [2.5, 2.5]),
+        ("", "2.5% a year", [2.5, 2.5]),  # The answer is remembered.
+        (ranged, f"7% to 20% a year: at first up to {supply / 5} ALT", [7, 20]),
+    ]:
+        text, written = plan(flags)
+        assert f"inflation {words}" in text, (words, text)
+        equal(written, rates)
+    for rate in ("2", "0.02", "50.01%"):
+        assert_refused(cluster.attempt(f"{CREATE} --inflation {rate}"), 64, "genesis.inflation")
+    # A later flag replaces the remembered range.
+    equal(plan("--inflation 3%")[1], [3, 3])
 
 
 @trial
@@ -278,9 +339,9 @@ def nothing_unsaid(cluster):
     assert "no longer fits" in told and "0 of 4" in told, told
     for node in nodes:
         cluster.output(instructions(node)[0].replace("--new-key", ""))
-    cluster.output(f"{instructions(Node(cluster, 'v4'))[0]} --commission 100%")
+    cluster.output(f"{instructions(Node(cluster, 'v4'))[0]} --commission 20%")
     told = create()
-    for text in ["v4 keeps 100% of its delegators' rewards", "v1: 5% commission"]:
+    for text in ["v4: 20% commission", "v1: 5% commission"]:
         assert text in told, told
     equal(read(cluster, LINKS).count("https://dao.example.org"), 40)
 
@@ -408,8 +469,9 @@ def remote_signer_and_service(cluster):
         f"validator prove --node-home v1 --genesis draft.json --operator {operator} "
         "--write-to proof.json"
     )
+    bond = re.search(r"--self-bond (\S+)", read(cluster, "operators.txt"))[1]
     entry = (
-        "genesis entry --genesis draft.json --proof proof.json --self-bond 250alt --moniker v1 "
+        f"genesis entry --genesis draft.json --proof proof.json --self-bond {bond} --moniker v1 "
         f"--endpoint {primary.peer} --output entries/v1.json"
     )
     cluster.expect_error(f"{entry} --operator alice", "staking.bad_proof")

@@ -4,6 +4,7 @@ import json
 import re
 import shutil
 
+import health_clocks  # noqa: F401 (registers trials)
 import health_jailing  # noqa: F401 (registers trials)
 from harness.api import fetch
 from harness.expect import equal
@@ -41,6 +42,8 @@ CAUSES = {
     "checkpoint_missing": ("critical", "AlthingCheckpointMissing"),
     "history_unverified": ("warning", "AlthingHistoryUnverified"),
     "signer_down": ("critical", "AlthingSignerDown"),
+    "signer_key": ("critical", "AlthingSignerKeyUnavailable"),
+    "blocks_missing": ("critical", "AlthingNoBlocks"),
     "halt_height": ("warning", "AlthingHaltHeightSet"),
     "upgrade_pending": ("info", "AlthingUpgradePending"),
     "upgrade_unsupported": ("warning", "AlthingUpgradeUnsupported"),
@@ -204,7 +207,8 @@ def files(cluster):
 
     node.stop()
     (node.home / "signer/signed-votes").unlink()
-    node.start("--i-lost-state")
+    node.resume_alone()
+    node.start()
     wait_reported(prometheus, node, "record_lost")
 
 
@@ -360,11 +364,37 @@ def outage(cluster):
     prometheus.wait_alert(others[0], "AlthingNodeDown")
     wait_reported(prometheus, node, "peers")
     wait_reported(prometheus, node, "finality")
+    assert "blocks_missing" not in node.problems()
     cluster.start()
     wait_resolved(prometheus, node, "peers", "finality")
     node.configure({"signer.watchMilliseconds": 600_000})
     node.restart()
     wait_reported(prometheus, node, "watching")
+
+
+@trial
+def blocks_missing(cluster):
+    """All validators start without their data, so no peer has the blocks that they signed."""
+    node, *_ = nodes = cluster.found(parameters=LONG_EPOCH)
+    prometheus = start(cluster)
+    node.wait_blocks(10)
+    cluster.assert_safe()
+    for each in nodes:
+        each.stop()
+    for each in nodes:
+        (each.home / "data").rename(each.home / "data.old")
+        each.start()
+    wait_reported(prometheus, node, "blocks_missing")
+    for each in nodes:
+        each.wait_problem("blocks_missing")
+        equal((each.health()["problems"][0]["cause"], each.height()), ("blocks_missing", 0))
+    for each in nodes:
+        each.stop()
+        shutil.rmtree(each.home / "data")
+        (each.home / "data.old").rename(each.home / "data")
+    cluster.start()
+    wait_resolved(prometheus, node, "blocks_missing", "finality")
+    cluster.assert_safe()
 
 
 @trial

@@ -21,6 +21,7 @@ FAULTS = r"""
 #include <dlfcn.h>
 #include <errno.h>
 #include <netinet/in.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -41,6 +42,8 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
     int result = syscall(SYS_clock_gettime, clock, time);
     if (clock == CLOCK_REALTIME && active("slow-clock")) time->tv_sec -= 8;
     if (clock == CLOCK_REALTIME && active("fast-clock")) time->tv_sec += 8;
+    if (clock == CLOCK_REALTIME && active("next-hour")) time->tv_sec += 3600;
+    if (clock == CLOCK_REALTIME && active("next-year")) time->tv_sec += 365 * 86400;
     return result;
 }
 
@@ -56,6 +59,23 @@ int fdatasync(int file) {
     readlink(link, path, sizeof path - 1);
     if (strstr(path, "signed-votes") && active("slow-votes")) usleep(60000);
     return syscall(SYS_fdatasync, file);
+}
+
+// Kills the process before its Nth rename or unlink, where N is $KILL_AT.
+static void step(const char *path) {
+    static int count;
+    if (strstr(path, "althing-copy-")) return;  // A temporary copy of the database.
+    if (getenv("KILL_AT") && ++count == atoi(getenv("KILL_AT"))) raise(SIGKILL);
+}
+
+int rename(const char *from, const char *to) {
+    step(from);
+    return ((typeof(&rename))dlsym(RTLD_NEXT, "rename"))(from, to);
+}
+
+int unlink(const char *path) {
+    step(path);
+    return ((typeof(&unlink))dlsym(RTLD_NEXT, "unlink"))(path);
 }
 
 int connect(int socket, const struct sockaddr *address, socklen_t length) {

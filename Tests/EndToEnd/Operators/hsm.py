@@ -7,13 +7,17 @@ import signal
 import statistics
 import subprocess
 import time
+from contextlib import contextmanager
 from pathlib import Path
 
 from failover import HOLD_SECONDS, start
+from harness.api import fetch
 from harness.binary import REPOSITORY
 from harness.expect import equal, wait_for
+from health import wait_reported, wait_resolved
+from health_harness import Prometheus
 from signer import rotate, wait_key
-from signer_harness import NEEDED, Signer, assert_refused, assert_unharmed, wait_active
+from signer_harness import NEEDED, SPARE, Signer, assert_refused, assert_unharmed, wait_active
 from trials import trial
 
 DRIVER = "/usr/lib/softhsm/libsofthsm2.so"
@@ -97,6 +101,20 @@ def move_to(agent, signer, node):
     return key
 
 
+@contextmanager
+def without_reload(node):
+    """A reload would take the API down."""
+    before = node.log().count("Stopping the node")
+    yield
+    equal(node.log().count("Stopping the node"), before)
+
+
+def assert_key_problem(node, text):
+    problem = node.wait_problem("signer_key")
+    assert problem["severity"] == "critical" and text in problem["message"], problem
+    assert "signer_down" not in node.problems()
+
+
 def survive_outage(cluster, kind):
     """The chain needs v1, so a vote that was refused instead of retried would stall it forever."""
     node = cluster.found(**NEEDED)[0]
@@ -110,10 +128,14 @@ def survive_outage(cluster, kind):
     assert_refused(again, 6, "link-key")
     equal(signer.status("--unlock")["keys"][1:], [key])
 
-    agent.kill()
-    equal(signer.wait_problem("agent")["severity"], "critical")
-    agent.start()
-    node.wait_blocks(2)
+    with without_reload(node):
+        agent.kill()
+        equal(signer.wait_problem("agent")["severity"], "critical")
+        assert_key_problem(node, str(agent.socket))
+        node.wait("the stall", lambda: node.status()["standstill"])
+        agent.start()
+        node.wait_blocks(2)
+        wait_active(node)
     wait_for("the signer's recovery", lambda: "agent" not in signer.problems())
     equal(signer.metric("refusals_total"), 0)
     assert_unharmed(cluster)
@@ -130,13 +152,62 @@ def softhsm(cluster):
 
 
 @trial
+def node_follows_without_agent(cluster):
+    """The outage spans epochs. As one of only four validators, v1 keeps its seat when jailed."""
+    node = cluster.found()[0]
+    signer = Signer.migrate(node)
+    cluster.start()
+    agent = Agent(cluster)
+    move_to(agent, signer, node)
+    with without_reload(node):
+        agent.kill()
+        assert_key_problem(node, str(agent.socket))
+        goal = node.height() + 40
+        while node.status()["height"] < goal:  # Unlike `height`, this fails if the API is down.
+            time.sleep(0.05)
+        equal(fetch(f"{node.api}/readyz")[0], 200)
+        equal(node.health()["voting"], False)
+        agent.start()
+        node.wait("the recovery", lambda: "signer_key" not in node.problems())
+        node.wait_voting()
+    cluster.assert_safe()
+
+
+@trial
+def missing_pending_key(cluster):
+    """No epoch ends, so the validator still votes with its sealed key."""
+    node = cluster.found(**SPARE)[0]
+    signer = Signer.import_keys(node)
+    signer.configure("manual")
+    signer.start()
+    prometheus = Prometheus(cluster)
+    cluster.start()
+    agent = Agent(cluster)
+    key = signer.output(f"link-key --agent {agent.socket}")
+    equal(rotate(node), key)
+    wait_active(node)
+    with without_reload(node):
+        agent.shell("ssh-add -D")
+        assert_key_problem(node, f"does not have the key {key}")
+        wait_reported(prometheus, node, "signer_key")
+        assert key in signer.wait_problem("agent")["message"]
+        node.wait_voting()
+        assert node.health()["voting"]
+        agent.load()
+        wait_resolved(prometheus, node, "signer_key")
+    assert_unharmed(cluster)
+
+
+@trial
 def hung_agent_causes_no_failover(cluster):
     signer, node, _ = start(cluster, "automatic", NEEDED)
     agent = Agent(cluster)
     move_to(agent, signer, node)
     agent.process.send_signal(signal.SIGSTOP)
     signer.wait_problem("agent")
-    time.sleep(HOLD_SECONDS + 10)  # The node reloads several times meanwhile.
+    with without_reload(node):
+        time.sleep(HOLD_SECONDS + 10)
+    node.wait_problem("signer_key")
     agent.process.send_signal(signal.SIGCONT)
     wait_active(node)
     node.wait_blocks(20)

@@ -9,6 +9,7 @@ import shutil
 import signal
 
 import procedures_duplicates  # noqa: F401 (registers trials)
+import procedures_moves  # noqa: F401 (registers trials)
 from harness.expect import equal, wait_for
 from health_harness import Machine
 from procedures_operator import Operator, SoleOperator, error_code, lacks_finalized_block
@@ -80,7 +81,7 @@ def wait_pruned(cluster):
 
 @trial(gate=True)
 def rotate_move_lose_data(cluster):
-    """On an old, pruned mainnet, a new home needs a checkpoint, but lost data does not."""
+    """On an old, pruned mainnet, lost data needs a checkpoint only if the home has saved none."""
     operator = essential_validator(cluster, age_days=30)
     operator.rotate()
     operator.wait_switched()
@@ -89,6 +90,10 @@ def rotate_move_lose_data(cluster):
     equal(operator.recover(), [])
     assert "history_unverified" not in operator.node.problems()
     operator.move()
+    equal(operator.recover(), [])
+    assert "history_unverified" not in operator.node.problems()
+    operator.lose_data()
+    (operator.node.home / "signer/checkpoint").unlink(missing_ok=True)
     equal(operator.recover(), ["checkpoint_missing"])
 
 
@@ -138,7 +143,7 @@ def restore_after_rotation(cluster):
         operator.rotate()
         operator.wait_switched()
         operator.restore()
-        equal(operator.recover()[:2], ["signer.record_missing", "validator.key_retired"])
+        equal(operator.recover()[:2], ["signer.record_missing", "retired key"])
     operator.back_up()
     operator.restore()
     equal(set(operator.recover()) - {"jailed"}, {"signer.record_missing"})
@@ -198,8 +203,7 @@ def sole_validator_loses_last_block(cluster):
     cluster.output("genesis continue follower.snapshot --write-to next.json")
     switch = "snapshot restore follower.snapshot --genesis next.json"
     follower.output(switch)
-    assert "--never-voted-on-new-chain" in node.attempt(switch, check=True).stderr
-    node.output(f"{switch} --never-voted-on-new-chain")
+    operator.follow(node.attempt(switch, check=True).stderr, "validator resume", "--yes")
     cluster.start(node, follower)
     follower.wait_height(last + 5)
     cluster.assert_safe()
@@ -208,7 +212,7 @@ def sole_validator_loses_last_block(cluster):
 # Remedy for ALT-32.
 @trial
 def sole_validator_cannot_fork(cluster):
-    """`--i-lost-state` must not replace blocks, although the follower connects late."""
+    """Resuming without evidence must not replace blocks, although the follower connects late."""
     operator = sole_validator(cluster)
     node, follower = operator.node, operator.trusted
     operator.back_up()
@@ -216,8 +220,8 @@ def sole_validator_cannot_fork(cluster):
     cluster.assert_safe()
     follower.stop()
     operator.restore()
-    node.start("--i-lost-state")
-    restored = node.height()
+    node.resume_alone()
+    restored = node.start().height()
     node.restart()
     assert "Waiting for followers" in node.log()
     # Outlast the four retry intervals for which any resumed validator listens.
@@ -242,9 +246,11 @@ def start_without_checkpoint(cluster):
     problem = node.wait_problem("history_unverified")
     saved = node.home / "signer/checkpoint"
     assert not saved.exists(), "the node saved a checkpoint of an unverified history"
+    equal(node.status()["checkpoint"], None)
     Operator(node, trusted=founder).remedy("history_unverified", problem["advice"])
     node.wait("a saved checkpoint", saved.exists)
     node.wait("full health", lambda: not node.problems())
+    assert node.status()["checkpoint"]
     cluster.assert_safe()
 
 

@@ -70,7 +70,7 @@ def resume_beside_slow_validator(cluster):
             result = resume(restored)
             equal(result.returncode, 6)
             equal(error_code(result.stderr), "validator.key_in_use")
-        assert "signer resume" in restored.attempt("start").stderr
+        assert restored.resume_command in restored.attempt("start").stderr
 
 
 @trial
@@ -95,6 +95,44 @@ def old_site_returns(cluster):
         wait_for("the second node to exit", has_exited)
         equal((second.wait_exit(), error_code(second.log())), (70, "node.keyInUse"))
         wait_votes(old)
+
+        # A supervisor restarts both while the old site is silent again.
+        old.process.send_signal(signal.SIGSTOP)
+        restored.stop()
+        restored.configure("manual")
+        assert "key_in_use" in restored.start().problems(), "the signer forgot the duplicate"
+        old.process.send_signal(signal.SIGCONT)
+
+
+@trial
+def duplicate_is_remembered(cluster):
+    """The restarted node has no peer that could show it the unrecorded vote again."""
+    *others, node = cluster.found(parameters=PARAMETERS)
+    cluster.start()
+    node.stop()
+    old = shutil.copytree(node.home, cluster.directory / "old")
+    others[0].wait_blocks(3)
+    wait_votes(node.start())
+    node.stop()
+    node.home = old
+    node.configure(DEFAULT_WATCH)
+    equal((node.start(wait=False).wait_exit(), error_code(node.log())), (70, "node.keyInUse"))
+
+    for other in others:
+        other.stop()
+    resume = f"validator resume --node-home {node.home}"
+    for _ in range(2):
+        equal((node.start(wait=False).wait_exit(), error_code(node.log())), (70, "node.keyInUse"))
+        assert resume in node.log(), node.log()
+    doctor = node.attempt("doctor")
+    assert doctor.returncode == 1 and resume in doctor.stdout, doctor
+    cluster.expect_error(f"validator export moving.key --node-home {node.home}", "node.keyInUse")
+
+    cluster.start(*others)
+    cluster.output(f"{resume} --node {others[0].api} --yes")
+    node.configure({"signer.watchMilliseconds": 0})
+    wait_votes(node.start())
+    cluster.assert_safe()
 
 
 @trial

@@ -195,15 +195,12 @@ class Operator:
         if self.cluster.clock_offset:
             # `resume` reads the system clock, so it takes any warped block for a new one.
             self.trusted.wait_blocks(10)
-        result = self.follow(advice, "validator resume", "--yes", check=False)
-        if result.returncode == 0:
-            self.node.start(wait=False)
-            return
-        equal((result.returncode, error_code(result.stderr)), (6, "validator.key_retired"))
-        self.followed.append("validator.key_retired")
-        start = self.command(result.stderr, "node start")
-        self.node.start(start.removeprefix(f"node start --home {self.node.home}"))
-        self.follow(result.stderr, "validator rotate-key", "--yes")
+        result = self.follow(advice, "validator resume", "--yes")
+        is_retired = "warning: the validator was rotated" in result.stderr
+        self.node.start(wait=is_retired)
+        if is_retired:
+            self.followed.append("retired key")
+            self.follow(result.stderr, "validator rotate-key", "--yes")
 
     def command(self, advice, name):
         """Extracts the named command from the advice and fills in its placeholders."""
@@ -213,24 +210,18 @@ class Operator:
             "URL": self.trusted.api,
             "HOME": str(self.node.home),
             "NAME": self.name,
-            "EPOCH:HASH": self.trusted.status()["checkpoint"],
         }
+        if "EPOCH:HASH" in found[1]:
+            values["EPOCH:HASH"] = self.trusted.status()["checkpoint"]
         words = found[1].replace(" ~/", f" {self.cluster.directory}/").split()
         return " ".join(values.get(word, word) for word in words)
 
-    def follow(self, advice, name, flags="", check=True):
+    def follow(self, advice, name, flags=""):
         command = f"{self.command(advice, name)} {flags}"
-        return self.cluster.attempt(command, node=self.trusted, check=check)
+        return self.cluster.attempt(command, node=self.trusted, check=True)
 
 
 class SoleOperator(Operator):
-    def move(self):
-        """Also copies the data, because the follower may lack the last blocks."""
-        super().move()
-        if (self.node.home / "data").exists():
-            shutil.rmtree(self.node.home / "data")
-        shutil.copytree(self.previous.home / "data", self.node.home / "data")
-
     def crash(self):
         """Crashes between blocks. `sole_validator_loses_last_block` covers the other moments."""
         while self.node.running and self.trusted.running:

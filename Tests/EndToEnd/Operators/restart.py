@@ -19,7 +19,6 @@ DAY = 86_400
 # Only v1 runs: it is a quorum alone.
 SOLE = (9_000_000, 1_000, 1_000, 1_000)
 FAST = {"consensus.blockInterval": "20ms", "consensus.idleInterval": "20ms"}
-NEVER_VOTED = "--never-voted-on-new-chain"
 BECH32 = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"
 
 
@@ -80,6 +79,15 @@ def derive(cluster, file, flags=""):
 
 def warnings(node, command):
     return "\n".join(re.findall("warning: .*", node.attempt(command, check=True).stderr))
+
+
+def resume_command(node):
+    return f"validator resume --node-home {node.home} --genesis {node.home}/genesis.json"
+
+
+def resume(node):
+    """Confirms that the key never voted on the restarted chain, and returns the summary."""
+    return node.cluster.output(f"{resume_command(node)} --yes -o table")
 
 
 def follow(cluster, made):
@@ -208,6 +216,41 @@ def half_lost_and_unjailed(cluster):
 
 
 @trial
+def moved_stake(cluster):
+    """Stake that has just left a removed validator keeps its power only by choice."""
+    node, *_ = cluster.found(SOLE, kind="rehearsal", settings={"disk.keep": "archive"})
+    cluster.start(node)
+    cluster.send("stake delegate v2 5000alt", "alice")
+    cluster.warp(DAY)
+    node.wait_blocks(48)
+    start = time.monotonic()
+    cluster.send("stake redelegate v2 v3 all", "alice")
+    node.stop()
+    export(node)
+    command = "genesis continue last.snapshot --write-to new.json"
+    for option in ("--without", "--retire"):
+        refused = cluster.attempt(f"{command} {option} v2")
+        assert_refused(refused, 64, "genesis.moved_stake")
+        for text in ("ALT to v3", "--keep-moved-stake", "--no-keep-moved-stake"):
+            assert text in refused.stderr, refused
+        assert not (cluster.directory / "new.json").exists()
+    derive(cluster, "unrelated.json", "--without v4")
+
+    saved, powers = node.home.rename(cluster.directory / "saved"), {}
+    for choice in ("keep", "no-keep"):
+        shutil.copytree(saved, node.home)
+        node.output(derive(cluster, f"{choice}.json", f"--without v2 --{choice}-moved-stake"))
+        node.start().wait_blocks(48)
+        powers[choice] = int(node.validator("v3")["seat"]["power"])
+        node.stop()
+        shutil.rmtree(node.home)
+    equal(powers["keep"], (1_000 + 5_000) * ALT)
+    # Otherwise it activates like new stake, by a tenth of all power per day.
+    regained = sum(SOLE) * (time.monotonic() - start) / (10 * DAY)
+    assert 1_000 <= powers["no-keep"] / ALT < min(1_000 + regained, 6_000), powers
+
+
+@trial
 def all_keys_lost(cluster):
     nodes = cluster.found()
     cluster.start()
@@ -247,16 +290,18 @@ def go_back_before_a_lost_record(cluster):
     node.wait_height(40)
     node.stop()
     (node.home / "signer/signed-votes").unlink()
-    node.start("--i-lost-state").wait_blocks(2)
+    node.resume_alone()
+    node.start().wait_blocks(2)
     node.stop()
     export(node, "--height 5")
     cluster.output("genesis continue last.snapshot --write-to new.json")
     switch = "snapshot restore last.snapshot --genesis new.json --yes"
     record = node.home / "signer/signed-votes"
     before = record.read_bytes()
-    assert "--never-voted-on-new-chain" in node.attempt(switch, check=True).stderr
+    assert resume_command(node) in warnings(node, switch)
+    cluster.expect_error(resume_command(node), "confirm.needed")
     equal(record.read_bytes(), before)
-    node.output(f"{switch} --never-voted-on-new-chain")
+    resume(node)
     node.start()
     node.wait_blocks(20)
 
@@ -319,16 +364,23 @@ def two_validators_restored(cluster):
     switch = derive(cluster, "new.json")
 
     assert "signing record" not in warnings(first, switch)
-    assert "has no effect" in warnings(second, f"{switch} {NEVER_VOTED}")
-    assert NEVER_VOTED in warnings(lost[0], switch)
+    early = cluster.attempt("validator resume --node-home v2 --genesis new.json --yes")
+    assert_refused(early, 6, "first run `althing snapshot restore")
+    second.output(switch)
+    assert "nothing was changed" in resume(second)
+    for node in lost:
+        assert resume_command(node) in warnings(node, switch)
     refused = lost[0].attempt("node start").stderr
-    assert error_code(refused) == "signer.record_missing" and "snapshot restore" in refused, refused
-    for node in lost:  # One repeats its switch, and the other has the flag at once.
-        assert NEVER_VOTED not in warnings(node, f"{switch} {NEVER_VOTED}")
+    for node in lost:
+        resume(node)
+    equal(warnings(lost[0], switch), "")
     cluster.start()
     for node in lost:
         node.wait_voting()
     cluster.assert_safe()
+    # `--node` cannot help, because the new chain waits for both.
+    equal(error_code(refused), "signer.record_missing")
+    assert "--genesis" in refused or "snapshot restore" in refused, refused
 
 
 @trial
@@ -363,10 +415,12 @@ def go_back_past_rotation(cluster):
     node, archived = rotate_and_go_back(cluster)
     switch = derive(cluster, "new.json")
     warned = warnings(node, switch)
-    assert str(archived) in warned and NEVER_VOTED in warned, warned
+    assert str(archived) in warned and resume_command(node) in warned, warned
     assert "snapshot restore" in node.start().wait_problem("key_missing")["advice"]
     node.stop()
-    equal(warnings(node, f"{switch} {NEVER_VOTED}"), "")
+    assert resume_command(node) in warnings(node, switch)
+    resume(node)
+    equal(warnings(node, switch), "")
     cluster.start(node)
     cluster.follow(node)
 
@@ -467,14 +521,15 @@ def signer_resumes_on_restart(cluster):
     (signer.home / "signed-votes").unlink()
     export(node)
     switch = derive(cluster, "new.json")
-    advice = f"signer resume --home HOME --genesis FILE {NEVER_VOTED}"
-    assert advice in warnings(node, f"{switch} {NEVER_VOTED}")
+    node.output(switch)
+    assert_refused(cluster.attempt(f"{resume_command(node)} --yes"), 6, "on the signer's machine")
 
-    assert_refused(signer.attempt("resume --genesis new.json"), 64, NEVER_VOTED)
-    refused = signer.attempt(f"resume --genesis genesis.json {NEVER_VOTED} --yes")
+    assert_refused(signer.attempt("resume --genesis new.json"), 6, "confirm.needed")
+    assert_refused(signer.attempt("resume --yes"), 64, "--genesis")
+    refused = signer.attempt("resume --genesis genesis.json --yes")
     assert_refused(refused, 6, "is not a restart")
     assert_refused(signer.attempt("start"), 6, "signer.record_missing")
-    signer.output(f"resume --genesis new.json {NEVER_VOTED} --yes")
+    cluster.output(f"{signer.resume_command} --genesis new.json --yes")
     signer.start()
     equal(warnings(node, switch), "")
     node.start().wait_blocks(20)
@@ -497,7 +552,7 @@ def signer_keeps_mark_of_new_chain(cluster):
     record.unlink()
     signer.output(f"resume --node {peer.api} --yes")
     before = record.read_bytes()
-    refused = signer.attempt(f"resume --genesis genesis.json {NEVER_VOTED} --yes")
+    refused = signer.attempt("resume --genesis genesis.json --yes")
     assert_refused(refused, 6, "signer.resumed_on_chain")
     equal(record.read_bytes(), before)
     signer.start()

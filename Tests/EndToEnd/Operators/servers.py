@@ -71,6 +71,77 @@ def full_disk(cluster):
 
 
 @trial
+def read_only_rescue(cluster):
+    """The disk turns read-only under the running node, which has the only copy of its blocks."""
+    node = sole_validator(cluster)
+    node.restart()  # Moves blocks from the write-ahead log into tables.
+    cluster.send("send v1 7alt", "alice")
+    node.wait_blocks(1)
+    cluster.assert_safe()
+    height = node.height()
+    node.kill()
+    script = """
+        freeze() { mount --bind "$1" "$1"; mount -o remount,bind,ro "$1"; ! touch "$1/probe"; }
+        freeze v1 2>/dev/null; mkdir scratch; export TMPDIR=$PWD/scratch
+        "$0" db check --home v1 >check.json
+        "$0" snapshot create last.snapshot --home v1 >snapshot.json
+        "$0" backup create saved --home v1 >&2
+        freeze saved 2>/dev/null
+        "$0" backup restore saved --home restored >&2
+        "$0" doctor --home v1 >doctor.json || [ $? = 1 ]
+        "$0" validator export moving.key --node-home v1 2>&1
+    """
+    output = unshared(cluster, "-m", script)
+    assert "v1 is read-only" in output and "Disable its service" in output, output
+    equal(list((cluster.directory / "scratch").iterdir()), [])
+    report = (cluster.directory / "doctor.json").read_text()
+    assert "read-only" in report.lower(), report
+
+    shutil.rmtree(node.home)  # Nothing may still link to the failed disk.
+    last = json.loads((cluster.directory / "snapshot.json").read_text())["height"]
+    assert int(last) >= height
+    cluster.output("snapshot verify last.snapshot --home restored")
+    for home in ("saved", "restored"):
+        cluster.output(f"db check --home {home}")
+        equal(cluster.run(f"snapshot create {home}.snapshot --home {home}")["height"], last)
+    new = cluster.follower("new")
+    cluster.output("validator import moving.key --node-home new")
+    new.start().wait_height(int(last) + 2)
+    cluster.assert_safe()
+
+
+@trial(gate=True)
+def second_start_changes_nothing(cluster):
+    """An operator moves `data` aside and starts a follower that still runs."""
+    sole_validator(cluster)
+    node = cluster.follower("follower")
+    (node.home / "signer/consensus.json").unlink()
+    cluster.start(node)
+    moved = (node.home / "data").rename(node.home / "data.old")
+    refused = node.attempt("node start")
+    assert refused.returncode == 74 and "in use by another process" in refused.stderr, refused
+    assert not (node.home / "data/db/CURRENT").exists()
+    node.stop()
+    cluster.start(node)  # Syncs again, as the operator intended.
+    node.stop()
+    shutil.rmtree(node.home / "data")
+    moved.rename(node.home / "data")
+    node.output("db check")
+    cluster.start(node)
+
+
+@trial(gate=True)
+def open_file_limit(cluster):
+    (node,) = cluster.found((100_000,), kind="dev")
+    node.wrapper = ["prlimit", "--nofile=127"]
+    equal(node.start(wait=False).wait_exit(), 6)
+    for text in ("node.open_files", "127 files", "at least 128", "LimitNOFILE"):
+        assert text in node.log(), node.log()
+    node.wrapper = ["prlimit", "--nofile=64:128"]  # The node raises its soft limit.
+    cluster.start()
+
+
+@trial
 def prune_on_a_nearly_full_disk(cluster):
     parameters = {"consensus.epochLength": 16}
     parameters |= {"consensus.blockInterval": "20ms", "consensus.idleInterval": "20ms"}

@@ -338,7 +338,8 @@ def access_control(cluster):
 @trial(gate=True)
 def refusals(cluster):
     node, signer = found(cluster, {"stakes": (100_000,), "kind": "dev"})
-    assert_refused(node.attempt("node start --i-lost-state"), 6, "signer resume")
+    resume = cluster.attempt(f"validator resume --node-home {node.home} --yes")
+    assert_refused(resume, 6, "on the signer's machine")
     # Each kind of home points to the command that works on it.
     assert "signer status" in cluster.attempt(f"doctor --home {signer.home}").stdout
     assert "doctor --home" in node.attempt("signer status").stderr
@@ -352,9 +353,9 @@ def refusals(cluster):
     assert_refused(signer.attempt("start", env=wrong), 6, "keys.wrong_password")
     equal((signer.home / "keys.sealed").read_bytes(), keys)
     (signer.home / "signed-votes").write_bytes(b"")
-    assert_refused(signer.attempt("start"), 6, "signer resume")
+    assert_refused(signer.attempt("start"), 6, signer.resume_command)
     (signer.home / "signed-votes").unlink()
-    assert_refused(signer.attempt("start"), 6, "signer resume")
+    assert_refused(signer.attempt("start"), 6, signer.resume_command)
 
 
 @trial
@@ -388,8 +389,8 @@ def lost_record(cluster, chain):
     wait_active(node)
     signer.kill()
     signer.home = backup
-    assert_refused(signer.attempt("start"), 6, "signer resume")
-    signer.output(f"resume --node {cluster.validators[1].api} --yes")
+    assert_refused(signer.attempt("start"), 6, signer.resume_command)
+    cluster.output(f"{signer.resume_command} --node {cluster.validators[1].api} --yes")
     signer.start()
     wait_active(node)
     node.wait_blocks(20)
@@ -424,16 +425,17 @@ def rotate_identity(cluster):
 
 @trial
 def incomplete_import(cluster):
-    """A record that began with --i-lost-state does not cover the key's earlier votes."""
+    """A record that was resumed without evidence does not cover the key's earlier votes."""
     node, other, *_ = cluster.found(**SPARE)
     cluster.start()
     node.stop()
     (node.home / "signer/signed-votes").unlink()
-    node.start("--i-lost-state").stop()
+    node.resume_alone()
+    node.start().stop()
     cluster.output(f"validator export exported.key --node-home {node.home}")
     signer = Signer(cluster, "--import exported.key")
     signer.allow(node)
-    assert_refused(signer.attempt("start"), 6, "signer resume")
+    assert_refused(signer.attempt("start"), 6, signer.resume_command)
     signer.output(f"resume --node {other.api} --yes")
     signer.start()
     wait_active(node.start())

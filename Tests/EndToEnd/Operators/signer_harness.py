@@ -45,6 +45,10 @@ class Signer:
     def migrate(cls, node):
         return cls.import_keys(node).start()
 
+    @property
+    def resume_command(self):
+        return f"validator resume --node-home {self.home}"
+
     def attempt(self, command, **options):
         return self.cluster.attempt(f"signer {command} --home {self.home}", **options)
 

@@ -72,6 +72,12 @@ class Node:
         self.stop()
         self.start(flags)
 
+    def resume_alone(self) -> None:
+        """Resumes signing without another node's evidence: the default node does not respond."""
+        env = {"ALTHING_NODE": None, "ALTHING_HOME": str(self.cluster.directory / "offline")}
+        self.cluster.output(f"profile set --node http://{new_host()}", env=env)
+        self.cluster.output(f"validator resume --node-home {self.home} --yes", env=env)
+
     def wait_exit(self) -> int:
         return self.process.wait(DEADLINE_SECONDS)
 

@@ -17,7 +17,7 @@ from .api import Json
 from .binary import ALTHING
 from .ports import new_host
 
-Environment = dict[str, str]
+Environment = dict[str, str | None]  # None unsets a variable.
 Result = subprocess.CompletedProcess[str]
 
 COMMAND_SECONDS_MAX = 900  # Warping a month takes minutes.
@@ -132,7 +132,7 @@ class Sandbox:
         stop(*self.processes)
 
     def _options(self, env: Environment | None, user: int | None) -> dict[str, Any]:
-        env = self.environment | (env or {})
+        env = {k: v for k, v in (self.environment | (env or {})).items() if v is not None}
         return {"cwd": self.directory, "env": env, "user": user, "group": user}
 
 

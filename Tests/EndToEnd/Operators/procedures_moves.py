@@ -1,0 +1,154 @@
+"""`validator export` and `import` lose no block, and can be interrupted anywhere."""
+
+import itertools
+import shutil
+import signal
+
+from harness.expect import equal
+from health_harness import Machine
+from procedures_operator import error_code
+from signer_harness import SPARE, assert_refused
+from trials import trial
+
+KEY_FILES = ("network.json", "signer/consensus.json", "signer/signed-votes")
+
+
+def key_files(node):
+    return [(node.home / name).read_bytes() for name in KEY_FILES]
+
+
+def assert_exported(node):
+    equal((node.start(wait=False).wait_exit(), error_code(node.log())), (6, "validator.exported"))
+
+
+@trial
+def move_all_validators(cluster):
+    """No new home has a block, and no endpoint on the chain still works."""
+    olds = cluster.found(age_days=30)
+    cluster.start()
+    cluster.send("send v1 7alt", "alice")
+    for old in olds:
+        old.wait_pruned()
+    cluster.assert_safe()
+    height = cluster.height()
+    for old in olds:
+        old.kill()
+    news = [cluster.follower(f"{old.name}-moved") for old in olds]
+    for old, new in zip(olds, news, strict=True):
+        new.configure({"p2p.known": ",".join(each.peer for each in news if each is not new)})
+        cluster.output(f"validator export {old.name}.key --node-home {old.home}")
+        cluster.output(f"validator import {old.name}.key --node-home {new.home}")
+        assert_exported(old)
+    cluster.start(*news)
+    cluster.assert_safe()
+    for old, new in zip(olds, news, strict=True):
+        assert new.height() > height
+        cluster.send(f"validator edit --endpoint {new.peer}", old.name)
+    for old, new in zip(olds, news, strict=True):
+        new.wait_voting(old.name)
+        new.wait("full health", lambda new=new: not new.problems())
+    cluster.assert_safe()
+
+
+@trial
+def move_without_data(cluster):
+    old, other, *_ = cluster.found(**SPARE, settings={"disk.keep": "archive"})
+    new, empty = cluster.follower("new"), cluster.follower("empty")
+    cluster.start(*cluster.validators, new)
+    new.stop()
+    old.wait_blocks(5)
+    old.wait_voting()
+    old.stop()
+    cluster.output(f"validator export moving.key --node-home {old.home} --without-data")
+    for node in (empty, new):
+        before = key_files(node)
+        refused = cluster.attempt(f"validator import moving.key --node-home {node.home}")
+        assert_refused(refused, 6, "validator.blocks_missing")
+        equal(key_files(node), before)
+
+    new.start().wait_height(other.height() + 3)
+    new.stop()
+    cluster.output(f"validator import moving.key --node-home {new.home}")
+    new.start().wait_voting(old.name)
+    cluster.assert_safe()
+
+
+def exportable(cluster):
+    """Returns a sole validator and a home that lacks its last blocks, both stopped."""
+    (old,) = cluster.found((100_000,), kind="dev", **SPARE)
+    new = cluster.follower("new")
+    cluster.start()
+    new.stop()
+    old.wait_blocks(5)
+    cluster.assert_safe()
+    old.stop()
+    return old, new
+
+
+def interruptions(node, command, *others):
+    """Yields after killing the command at each step in turn, always in the original homes."""
+    cluster, nodes = node.cluster, (node, *others)
+    Machine(node)
+    saved = [each.home.rename(f"{each.home}.saved") for each in nodes]
+    for step in itertools.count(1):
+        for each, home in zip(nodes, saved, strict=True):
+            shutil.rmtree(each.home, ignore_errors=True)
+            shutil.copytree(home, each.home)
+        result = cluster.attempt(command, env=node.env | {"KILL_AT": str(step)})
+        if result.returncode != -signal.SIGKILL:
+            assert result.returncode == 0 and step > 3, (step, result)
+            return
+        yield
+
+
+def assert_continues(node, hashes):
+    """Each attempt continues the chain on its own, so only the exported blocks must match."""
+    node.start().wait_height(max(hashes) + 3)
+    node.cluster.hashes = dict(hashes)
+    node.cluster.assert_safe()
+    node.stop()
+
+
+@trial
+def interrupted_export(cluster):
+    old, new = exportable(cluster)
+    file, hashes = cluster.directory / "moving.key", dict(cluster.hashes)
+    command = f"validator export moving.key --node-home {old.home}"
+    for _ in interruptions(old, command, new):
+        if list(cluster.directory.glob("moving.key*")):
+            assert_exported(old)
+        cluster.output(command)
+        assert_exported(old)
+        equal(list(cluster.directory.glob("moving.key*")), [file])
+        cluster.output(f"validator import moving.key --node-home {new.home}")
+        assert_continues(new, hashes)
+        file.unlink()
+
+    # Once a home may have imported the file, another export needs confirmation.
+    before = file.read_bytes()
+    cluster.output(command)
+    equal(file.read_bytes(), before)
+    file.unlink()
+    cluster.expect_error(command, "confirm.needed")
+    cluster.output(f"{command} --yes")
+    cluster.output(f"validator import moving.key --node-home {new.home}")
+    assert_continues(new, hashes)
+
+
+@trial
+def interrupted_import(cluster):
+    old, new = exportable(cluster)
+    expected, hashes = key_files(old), dict(cluster.hashes)
+    cluster.output(f"validator export moving.key --node-home {old.home}")
+    command = f"validator import moving.key --node-home {new.home}"
+    key = new.home / "signer/consensus.json"
+    for _ in interruptions(new, command):
+        if key.exists() and key.read_bytes() == expected[1]:
+            equal(key_files(new), expected)
+        cluster.output(command)
+        equal(key_files(new), expected)
+        assert_continues(new, hashes)
+
+    # After the first vote, the file's record is outdated.
+    assert_continues(new, hashes)
+    assert_refused(cluster.attempt(command), 6, "validator.key_present")
