@@ -39,7 +39,7 @@ import Testing
 
         func export() throws -> PublicKey {
             try old.exportValidator(
-                genesisHash: genesis, to: file, password: password, cost: .least
+                genesisHash: genesis, to: file, password: password, isArchive: true, cost: .least
             ).transfer.publicKey
         }
 
@@ -126,6 +126,7 @@ import Testing
         #expect(code { try homes.old.checkPresent() } == "ok")
         let key = try homes.export()
         #expect(code { try homes.old.checkPresent() } == "validator.exported")
+        #expect(try homes.transfer().isArchive)
         #expect(homes.old.wasExported && homes.old.exports(to: homes.file))
         #expect(bring(try homes.transfer(), to: homes.new) == "ok")
         #expect(try homes.new.readKey(.consensus).publicKey == key)
@@ -305,15 +306,18 @@ import Testing
         #expect(bring(transfer, to: homes.old, isCovered: false) == "validator.record_older")
         #expect(code { try homes.old.checkPresent() } == "validator.exported")
         #expect(FileManager.default.contents(atPath: homes.old.signedVotes) == Data([1, 2, 3]))
-        // Where there is no record, nothing is known.
+        // The lost record may have been the later one.
+        try DurableFile.replace(homes.old.signedVotes, with: [])
+        #expect(bring(transfer, to: homes.old) == "validator.record_older")
         try FileManager.default.removeItem(atPath: homes.old.signedVotes)
-        #expect(bring(transfer, to: homes.old, isCovered: false) == "ok")
+        #expect(bring(transfer, to: homes.old) == "validator.record_older")
     }
 
     @Test func `another key of the home is kept if it never signed, and else in the way`() throws {
         let homes = try Homes()
         _ = try homes.export()
         try homes.new.writeKey(.consensus, seed: [UInt8](repeating: 9, count: 32))
+        try DurableFile.replace(homes.new.signedVotes, with: [4])
         let own = try homes.new.readKey(.consensus).publicKey
         let transfer = try homes.transfer()
         #expect(bring(transfer, to: homes.new, hasSigned: true) == "validator.other_key")

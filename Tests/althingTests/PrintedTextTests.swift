@@ -99,7 +99,9 @@ import Testing
         for (place, text) in try Self.texts.get() where !text.contains("Example") {
             let joined = text.replacing(/\\\n\s*/, with: "")
             for command in PrintedCommand.all(in: joined) where seen.insert(command).inserted {
-                let problem = PrintedCommand.problem(of: command)
+                // An interpolated value appears as X.
+                let problem = PrintedCommand.problem(
+                    of: command.replacing("--height X", with: "--height 1"))
                 #expect(problem == nil, "\(place): \(command)")
             }
         }

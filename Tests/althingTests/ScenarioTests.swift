@@ -66,13 +66,17 @@ import Testing
         let text = try #require(ScenarioLibrary.text("crashes"))
         let runs = [try await play(text, seed: 7), try await play(text, seed: 7)]
         #expect(runs[0] == runs[1])
-        // The scenario's timeouts make many seeds end at the same time.
-        var other = runs[0]
-        for seed in 8...40 as ClosedRange<UInt64> where other.time == runs[0].time {
-            other = try await play(text, seed: seed)
-            #expect(other.trace != runs[0].trace)
+        #expect(try await play(text, seed: 8).trace != runs[0].trace)
+        // Timeouts can make every seed of one scenario end at the same time.
+        var times: Set<UInt64> = []
+        for text in ScenarioLibrary.all.compactMap({ ScenarioLibrary.text($0.name) })
+        where times.count < 2 {
+            times = []
+            for seed in 1...4 as ClosedRange<UInt64> {
+                times.insert(try await play(text, seed: seed).time)
+            }
         }
-        #expect(other.time != runs[0].time)
+        #expect(times.count > 1)
     }
 
     @Test(arguments: [

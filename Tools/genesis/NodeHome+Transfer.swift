@@ -3,11 +3,14 @@ import Foundation
 import HomeDirectory
 import Terminal
 
-// Moving a validator between two stopped homes (<doc:OperateAValidator#Migrate-to-another-machine>).
+// Moves a validator between two stopped homes (<doc:OperateAValidator#Migrate-to-another-machine>).
 // Either command can be interrupted anywhere, and then repeated.
 extension NodeHome {
     /// Says that the key has left, so that this home no longer starts.
     public var tombstone: String { HomeEntry.exported.path(in: path) }
+
+    /// Holds an import's data until it is verified. `data` may be a volume of its own.
+    public var incomingData: String { data + "/incoming" }
 
     private static let unfinished = "is being exported to"
 
@@ -63,6 +66,7 @@ extension NodeHome {
     /// - Returns: the export, and false for a read-only home, which cannot be marked.
     public func exportValidator(
         genesisHash: Digest, to file: String, password: [UInt8], withData: Bool = true,
+        isArchive: Bool = false,
         cost: SealedKey.Cost = .standard
     ) throws -> (transfer: ValidatorTransfer, isMarked: Bool) {
         let lock = try lock()
@@ -79,11 +83,12 @@ extension NodeHome {
             throw CommandError(
                 "file.exists", "\(file) already exists; nothing was changed", exit: .refused)
         }
-        let transfer = ValidatorTransfer(
+        var transfer = ValidatorTransfer(
             genesisHash: genesisHash, seed: try readSeed(.consensus),
             nextSeed: consensusKeys.contains(.nextConsensus) ? try readSeed(.nextConsensus) : nil,
             networkSeed: try readSeed(.network), record: Array(record),
             data: withData ? try dataFiles() : [])
+        transfer.isArchive = isArchive
         let front = try transfer.front(password: password, cost: cost)
         let (wasPresent, target) = (!exists(tombstone), URL(fileURLWithPath: file).path)
         // A repeated export must not pass for one that nobody can have imported.
@@ -150,7 +155,8 @@ extension NodeHome {
         /// Whether the home has every block on which the key voted. Throws if it lacks finalized
         /// blocks that the file cannot supply.
         var hasBlocks: () throws -> Bool
-        /// Whether an extracted database has at least the home's blocks.
+        /// Whether an extracted database has at least the home's blocks. Throws if neither has the
+        /// finalized ones.
         var prefers: (_ database: String) throws -> Bool
 
         public init(
@@ -175,6 +181,7 @@ extension NodeHome {
         let lock = try lock()
         defer { lock.release() }
         try checkRecord(against: transfer, checks)
+        try? FileManager.default.removeItem(atPath: incomingData)
         let needsData = try !checks.hasBlocks() && transfer.hasData
         let replaced = needsData ? try installData(of: transfer, if: checks.prefers) : nil
         // Before the network key arrives, so that another key beside it can only be a rotation.
@@ -196,7 +203,11 @@ extension NodeHome {
     private var localKeys: [PublicKey] { consensusKeys.compactMap { try? readKey($0).publicKey } }
 
     private func checkRecord(against transfer: ValidatorTransfer, _ checks: ImportChecks) throws {
-        let (keys, hasRecord) = (localKeys, exists(signedVotes))
+        // A truncated record says no more than a missing one.
+        let record = FileManager.default.contents(atPath: signedVotes)
+        let (keys, hasRecord) = (
+            localKeys, record.map { !$0.isEmpty || transfer.record.isEmpty } ?? false
+        )
         // The validator may have rotated its key while it was away.
         guard
             keys.contains(where: transfer.publicKeys.contains)
@@ -218,21 +229,19 @@ extension NodeHome {
                 "validator.key_present",
                 "this home already has the validator \(transfer.publicKey)",
                 hint: "importing could discard votes or a key from after the export. If the "
-                    + "signing record is lost, run `althing validator resume`", exit: .refused)
+                    + "signing record is lost, run `validator resume`", exit: .refused)
         }
-        guard hasRecord, try !checks.isCovered() else { return }
+        if hasRecord, try checks.isCovered() { return }
         throw CommandError(
-            "validator.record_older", "the file's signing record is older than \(signedVotes)",
+            "validator.record_older", "the file's signing record may be older than \(signedVotes)",
             hint: "import the most recent export: this one could cause double-signing. If it is "
                 + "the most recent, import it into a new home", exit: .refused)
     }
 
-    /// Stays inside `data`, which may be a volume of its own.
     private func installData(of transfer: ValidatorTransfer, if prefers: (String) throws -> Bool)
         throws -> String?
     {
-        let incoming = data + "/incoming"
-        try? FileManager.default.removeItem(atPath: incoming)
+        let incoming = incomingData
         defer { try? FileManager.default.removeItem(atPath: incoming) }
         try extract(transfer, to: incoming)
         guard try prefers(HomeEntry.database.path(in: incoming)) else { return nil }
@@ -246,6 +255,7 @@ extension NodeHome {
             for entry in [.snapshots, .starts] + DataFile.entries.reversed()
             where exists(entry.path(in: path)) {
                 try DurableFile.createDirectory(kept)
+                try adopt(kept)
                 let name = entry.name.dropFirst(HomeEntry.data.name.count)
                 try DurableFile.move(entry.path(in: path), to: kept + name)
             }

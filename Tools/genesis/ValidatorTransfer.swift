@@ -23,6 +23,8 @@ public struct ValidatorTransfer: Sendable {
     public var nextSeed: [UInt8]?
     public let networkSeed: [UInt8]
     public let record: [UInt8]
+    /// Whether the node kept every block, which a new home with default settings would prune.
+    public internal(set) var isArchive = false
     var data: [DataFile] = []
     /// Where the contents of `data` begin in the file that was opened.
     private(set) var contents: (file: String, offset: UInt64) = ("", 0)
@@ -58,6 +60,7 @@ public struct ValidatorTransfer: Sendable {
             }
             nextSeed = try reader.readBool() ? try reader.readBytes(count: 32) : nil
         }
+        if version > 3 { isArchive = try reader.readBool() }
         try reader.finish()
     }
 
@@ -74,6 +77,7 @@ public struct ValidatorTransfer: Sendable {
         writer.writeBytes(seed + networkSeed)
         writer.write(Digest(.signedVote, index), nextSeed != nil)
         writer.writeBytes(nextSeed ?? [])
+        writer.write(isArchive)
         return writer.bytes
     }
 

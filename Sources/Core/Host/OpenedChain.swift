@@ -92,14 +92,14 @@ public struct OpenedChain<Disk: Files, Rows: Tables>: ~Copyable {
         return .resume(ResumeMark(epoch: instance.epoch, first: last, last: last))
     }
 
-    /// Whether a stored certificate of the current epoch has a vote by this key.
-    public func hasVote(by key: PublicKey) -> Bool {
-        guard let seat = instance.validators.index(of: key) else { return false }
-        return recovery.floor?.certificate.value.bitmap.contains(seat) == true
-            || recovery.records.contains { record in
-                guard case .certificate(let certificate) = record else { return false }
-                return certificate.bitmap.contains(seat)
-            }
+    /// The latest view of the current epoch in which a stored certificate has a vote by this key.
+    public func lastVote(by key: PublicKey) -> View? {
+        guard let seat = instance.validators.index(of: key) else { return nil }
+        var certificates = recovery.floor.map { [$0.certificate.value] } ?? []
+        for case .certificate(let certificate) in recovery.records {
+            certificates.append(certificate)
+        }
+        return certificates.filter { $0.bitmap.contains(seat) }.map(\.view).max()
     }
 
     /// Who makes votes durable from here on.

@@ -64,8 +64,7 @@ public final class Node: Service {
         onListening: @escaping @Sendable (Int) async -> Void = { _ in }
     ) throws(NodeError) {
         Limits.check()
-        let files = OpenFiles.raiseLimit()
-        guard files.limit >= OpenFiles.limitMin else { throw .fewOpenFiles(limit: files.limit) }
+        let files = try OpenFiles.raiseLimit().checked()
         surroundings = try Surroundings(configuration, genesis, logger)
         let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
         let report = ProgressReport { logger.notice("\($0)") }

@@ -75,7 +75,8 @@ struct AccessParts: Sendable {
                 ? nil
                 : AccessParts.standstill(
                     // Who is here says nothing where the node itself cannot go on.
-                    age: age, present: notice == nil ? values.presentSeats : nil, at: current),
+                    age: age, present: notice == nil && !isHeadInFuture ? values.presentSeats : nil,
+                    at: current),
             isWatching: values.isWatching, beginsAt: values.beginsAt,
             isOutdated: isOutdated,
             halt: notice)

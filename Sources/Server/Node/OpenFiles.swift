@@ -37,6 +37,11 @@ struct OpenFiles: Hashable, Sendable {
         return OpenFiles(limit: Int(clamping: isRaised ? limits.rlim_cur : now))
     }
 
+    func checked() throws(NodeError) -> OpenFiles {
+        guard limit >= Self.limitMin else { throw .fewOpenFiles(limit: limit) }
+        return self
+    }
+
     /// How many connections the API may have, at most `wanted`.
     func connectionsOfAPI(wanted: Int, peers: NetworkLimits) -> Int {
         // Validators always have a place.

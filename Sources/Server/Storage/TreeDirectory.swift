@@ -18,6 +18,7 @@ public final class TreeWriteStatus: Sendable {
 /// checkpoints, and therefore backups, leave them out.
 struct TreeDirectory: TreeFiles, Sendable {
     let path: String
+    private let parent: String
     private let failure: StorageFailureHandler
     private let report: ProgressReport
     private let status: TreeWriteStatus
@@ -27,7 +28,7 @@ struct TreeDirectory: TreeFiles, Sendable {
         report: ProgressReport = .silent
     ) {
         self.report = report
-        status = database.treeStatus
+        (status, parent) = (database.treeStatus, database.path)
         (path, failure) = ("\(database.path)/\(name)", database.failure)
     }
 
@@ -36,7 +37,8 @@ struct TreeDirectory: TreeFiles, Sendable {
     func open(_ name: String) -> (any TreeFile)? { OpenTreeFile("\(path)/\(name)", failure) }
 
     func write(_ bytes: [UInt8], as name: String) -> Bool {
-        try? FileSystem.makeDirectory(path)
+        // If the database was moved away, RocksDB would write its tables into a new parent.
+        if FileSystem.exists(parent) { try? FileSystem.makeDirectory(path) }
         do {
             try DurableFile.replace(
                 "\(path)/\(name)", with: bytes, sync: false, temporary: "\(path)/new")

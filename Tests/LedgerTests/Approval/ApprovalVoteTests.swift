@@ -189,7 +189,8 @@ import Testing
     private func swapTie(on id: ProposalID, times: Int) throws {
         for flip in 1...times {
             let end = try #require(try net.proposal(id).vote?.end)
-            try net.sendNext(at: end.lowered(by: Milliseconds.hour))
+            let late = end.lowered(by: Milliseconds.hour)
+            if net.now < late { try net.sendNext(at: late) }
             try net.tick([flip % 2], on: id, by: 3..<4)
         }
     }
@@ -199,7 +200,7 @@ import Testing
         let id = try net.propose([.round(budget: 9_000, [9_000, 9_000, 9_000])])
         try net.tick([0, 1], on: id, by: 0..<3)
         try swapTie(on: id, times: 6)
-        #expect(try net.proposal(id).vote?.finalists == [0])
+        #expect(try net.proposal(id).vote?.finalists == [0, 1])
         try net.tick([2], on: id, by: 3..<12)
         #expect(try net.skipToEnd(of: id) == .rejected && net.tokens(of: payees[2]) == 0)
     }

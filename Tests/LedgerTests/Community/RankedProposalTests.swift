@@ -73,11 +73,26 @@ import Testing
         for flip in 0...5 {
             try net.rank(flip % 2 == 0 ? [1, 3, 2] : [2, 3, 1], on: id, by: people[..<3])
             let end = try #require(try net.proposal(id).vote?.end)
-            try net.sendNext(at: end.lowered(by: Milliseconds.hour))
+            let late = end.lowered(by: Milliseconds.hour)
+            if net.now < late { try net.sendNext(at: late) }
         }
         try net.rank([3, 1, 2], on: id, by: people)
         #expect(try net.proposal(id).vote?.finalists == [0])
         #expect(try net.outcome(of: id) == .rejected && paid(net) == [0, 0])
+    }
+
+    @Test func `a decoy that leads and is dropped does not defeat an accepted option`() throws {
+        let net = try Mainnet()
+        let id = try net.submit(bids(10, 20))
+        for flip in 0...4 {
+            try net.rank(flip % 2 == 0 ? [1, 2, 3] : [2, 1, 3], on: id, by: people[..<3])
+            let end = try #require(try net.proposal(id).vote?.end)
+            let late = end.lowered(by: Milliseconds.hour)
+            if net.now < late { try net.sendNext(at: late) }
+        }
+        try net.rank([3, 1, 2], on: id, by: people[..<3])
+        #expect(try net.proposal(id).vote?.finalists == [0, 1])
+        #expect(try net.outcome(of: id) == .executed && paid(net) == [0, 20])
     }
 
     @Test(.slow, arguments: [true, false])

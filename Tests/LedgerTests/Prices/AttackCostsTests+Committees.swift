@@ -111,7 +111,7 @@ extension AttackCostsTests {
         #expect(try board.net.outcome(of: id) == (budget > 100 ? .rejected : .executed))
     }
 
-    @Test func `a tie that uses up an election's extensions seats nobody unseen`() throws {
+    @Test func `a tie cannot use up an election's last extension`() throws {
         let board = try ContestedBoard(stake: 1_000)
         let (net, people) = (board.net, Community.operators)
         let id = try board.holdElection(favourites: 5)
@@ -127,7 +127,9 @@ extension AttackCostsTests {
             }
             try net.send(board.ballot(in: id, for: people[..<4] + [people[5 - flip % 2]]))
         }
-        #expect(try vote().finalists == [0, 1, 2, 3, 4] && vote().winners == [0, 1, 2, 3, 4])
+        #expect(
+            try vote().finalists?.map(Int.init) == vote().approvedOptions
+                && vote().winners == [0, 1, 2, 3, 4])
         // A last-minute No that defeats the election still leaves time to respond.
         try net.vote(BallotWeights(no: 10_000), on: id, by: people[2..<4])
         #expect(try !vote().isPassing && vote().end == net.now.advanced(by: vote().row.confirm))

@@ -105,7 +105,7 @@ extension GenesisCommand {
             }
             Console.note(
                 "skipped \(printable(path)): \(problem); ask for a new entry from "
-                    + Self.instructions)
+                    + "\(Self.instructions), with the same key")
             return false
         }
 

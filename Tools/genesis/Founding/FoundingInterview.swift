@@ -19,6 +19,7 @@ struct FoundingInterview {
         if let members = flags.members, members != accepted.members {
             (accepted.list, accepted.equalAmount) = (try ListOptions.parse([]), nil)
         }
+        if flags.inflation != nil { accepted.set.removeAll { $0.hasPrefix("staking.inflationM") } }
         let columns = (saved: accepted.list.addressColumn, given: flags.list.addressColumn)
         assumesNoAddresses = columns.saved == "none" && columns.given == nil
         answers = try .parse(accepted.arguments + flags.withoutAliases().arguments)

@@ -191,7 +191,9 @@ package struct BackupCommand: ParsableCommand {
             return try home.withCopy { copy in
                 let height = try home.open(copy.path) { $1.height }
                 try writing(to: folder) {
-                    try copy.move(to: "\(part.path)/\(database)")
+                    let target = "\(part.path)/\(database)"
+                    try FileManager.default.moveItem(atPath: copy.path, toPath: target)
+                    try DatabaseCopy.detach(target)
                     try DocumentFiles(home.folder).copy(to: HomeFolder(path: part.path))
                 }
                 return height

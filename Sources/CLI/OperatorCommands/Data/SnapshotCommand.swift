@@ -39,7 +39,9 @@ package struct SnapshotCommand: ParsableCommand {
         func run() throws {
             let home = try StoredHome(options.files)
             guard !home.files.exists(file) else {
-                throw CommandError("file.exists", "\(file) already exists", exit: .refused)
+                throw CommandError(
+                    "file.exists", "\(file) already exists", hint: "choose another name",
+                    exit: .refused)
             }
             let manifest = try home.withCopy { copy in
                 let (head, migrates) = try home.open(copy.path) { blocks, state in

@@ -31,6 +31,11 @@ struct HomeCheck {
         let genesis = checkGenesis(&checkup)
         checkSettings(settings, genesis, &checkup)
         checkKeys(&checkup)
+        if home.exists(home.incomingData) {
+            checkup.wrong(
+                "import", "an import was interrupted",
+                cure: Shell.command(["validator", "import", "FILE", "--node-home", home.path]))
+        }
         checkPermissions(&checkup)
         return settings
     }
@@ -137,8 +142,8 @@ struct HomeCheck {
                     "signer",
                     "the signing record \(home.signedVotes) is missing, so the key could "
                         + "double-sign",
-                    cure: "restore it from the validator's previous host, or rebuild it from the "
-                        + "chain (URL is another validator's API): "
+                    cure: "never restore a copy. Make sure that no other host uses the key, then "
+                        + "run (URL is another validator's API): "
                         + Shell.command([
                             "validator", "resume", "--node-home", home.path, "--node", "URL",
                         ]))

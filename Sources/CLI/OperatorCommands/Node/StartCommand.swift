@@ -114,10 +114,8 @@ enum StartCommandError {
                 exit: .refused)
         case .signerRecordMissing:
             CommandError(
-                "signer.record_missing", error.description,
-                hint: "make sure that no other host uses the key, then run (URL is another "
-                    + "validator's API): " + resume(home.path),
-                exit: .refused)
+                "signer.record_missing", error.description, hint: resumeAdvice(home), exit: .refused
+            )
         case .signerClientInUse:
             CommandError(
                 "signer.client_in_use", error.description,
@@ -128,8 +126,7 @@ enum StartCommandError {
         case .signerRecordDamaged:
             CommandError(
                 "signer.record_damaged", error.description,
-                hint: "without its record this key could double-sign. Move the file aside, then "
-                    + "run (URL is another validator's API): " + resume(home.path),
+                hint: "move the file aside, and " + resumeAdvice(home),
                 exit: .refused)
         }
     }
@@ -162,6 +159,13 @@ enum StartCommandError {
                 + "API): " + resume(isRemote ? "SIGNER-HOME" : home), exit: .halted)
     }
 
+    private static func resumeAdvice(_ home: NodeHome) -> String {
+        "make sure that no other host uses the key, then run (URL is another validator's API): "
+            + resume(home.path)
+            + "\nAfter a chain restart on which the key has never voted, pass --genesis "
+            + "\(Shell.quoted(home.genesis)) instead of --node"
+    }
+
     private static func resume(_ home: String) -> String {
         Shell.command(["validator", "resume", "--node-home", home, "--node", "URL"])
     }
@@ -172,7 +176,8 @@ enum StartCommandError {
         case .corruptLog(let path, _, _):
             advice(toMove: URL(fileURLWithPath: path).deletingLastPathComponent().path)
         case .newerFormat: "install the release that last ran this node, or a later one"
-        case .locked, .missing, .io: nil
+        case .locked: "a node, or another command, is already running in this home; stop it first"
+        case .missing, .io: nil
         }
     }
 

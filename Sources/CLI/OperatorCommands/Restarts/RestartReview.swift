@@ -14,12 +14,20 @@ struct RestartReview {
     /// The validators of the first epoch, and those that the restart elects for the second.
     private let sets: (first: [SeatView], second: [SeatView])
 
+    /// The validators that the end of the shortened epoch jails for downtime.
+    private let jailed: [String]
+
     init(
         _ genesis: Genesis, _ restart: Continuation, _ execution: BlockExecution, old: RestartState
     ) {
         (self.genesis, self.old) = (genesis, old)
         outlook = RestartOutlook(restart, over: old.state)
         let state = StackedReader(base: old.state, changes: [execution.changes])
+        jailed = Queries.validators(over: old.state, limit: .max).filter { before in
+            before.jail == nil && !restart.absent.contains(before.operatorAddress)
+                && Queries.validator(operator: before.operatorAddress, over: state)?.jail?.reason
+                    == .downtime
+        }.map(\.moniker)
         sets = (
             Queries.seats(of: restart.firstEpoch, over: state),
             Queries.seats(of: restart.firstEpoch.advanced(by: 1), over: state)
@@ -33,7 +41,13 @@ struct RestartReview {
     }
 
     var warnings: [String] {
-        [returningStake, movedStake, newcomers].compactMap(\.self) + concentration
+        let effect = genesis.continuation?.terms?.deactivatesMovedStake == true ? "loses" : "keeps"
+        let moved = movedStake.map { "\($0). It \(effect) its power" }
+        return [returningStake, moved, newcomers].compactMap(\.self) + concentration
+            + jailed.map {
+                "the restart ends the epoch early, which jails \(printable($0)) for downtime; "
+                    + "run `validator unjail` after the term"
+            }
             + blockedTracks
     }
 

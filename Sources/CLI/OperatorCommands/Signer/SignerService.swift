@@ -259,7 +259,9 @@ extension SignerService {
             "The node \(name) saw a vote in view \(vote.view) of epoch \(vote.epoch) that is not "
             + "in the signing record: another host uses the key, or this directory is an old copy."
         unknownVotes[name] = message
-        guard name == settings.active, access(home.duplicate, F_OK) != 0 else { return }
+        guard name == settings.active,
+            (try? GivenText.read(file: home.duplicate))?.hasPrefix(name + "\n") != true
+        else { return }
         try? home.write(Array("\(name)\n\(message)".utf8), to: home.duplicate)
     }
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Chain
+import CommandSupport
 import Cryptography
 import GenesisTool
 import Host
@@ -63,7 +64,7 @@ extension ValidatorCommand {
             try home.whileStopped { try Self.markEmptiedRecord(of: home) }
             let (transfer, isMarked) = try home.exportValidator(
                 genesisHash: genesis.hash, to: file, password: try password.newPassword(for: file),
-                withData: !withoutData)
+                withData: !withoutData, isArchive: try home.diskSettings().retention == .archive)
             let others = transfer.nextSeed == nil ? "" : " and its successor"
             Console.note(
                 "exported the key \(transfer.publicKey)\(others), "
@@ -129,23 +130,36 @@ extension ValidatorCommand {
                     .isCovered(by: transfer.record)
                 }
             } hasBlocks: {
-                try hasBlocks(in: home, genesis, for: record, orLater: transfer.hasData)
+                let own = try Self.withBlocks(of: home, genesis) { Reach(record, $0, genesis) }
+                guard transfer.hasData || !own.lacksBlocks else { throw blocksMissing }
+                return own.isPastLastVote
             } prefers: { database in
-                let own = try Self.withBlocks(of: home, genesis) { $0?.last?.height }
-                return own ?? .genesis <= Self.blocks(at: database, genesis)?.last?.height
-                    ?? .genesis
+                let own = try Self.withBlocks(of: home, genesis) { Reach(record, $0, genesis) }
+                let new = Reach(record, Self.blocks(at: database, genesis), genesis)
+                guard !(new.height >= own.height ? new : own).lacksBlocks else {
+                    throw blocksMissing
+                }
+                return new.height >= own.height
             }
             if let kept = try home.importValidator(transfer, genesisHash: genesis.hash, checks) {
                 Console.note(
                     "the home's earlier data is in \(kept); delete it once the validator votes, "
                         + "unless you need its older blocks")
             }
+            if transfer.isArchive, try home.diskSettings().retention != .archive {
+                try NodeConfiguration.changing(
+                    toml: GivenText.read(file: home.configuration), DiskSettings.keepKey,
+                    to: "archive"
+                ).save(as: home.configuration)
+                Console.note("set \(DiskSettings.keepKey) to archive, as on the old node")
+            }
             Console.write(transfer.publicKey.hex)
             let keys = transfer.publicKeys.map { "the key \($0)" }.joined(separator: " and ")
             Console.note("\(home.path) now has \(keys) and will sign when it starts")
             Console.note(
                 "if the address has changed: althing validator edit --endpoint HOST:PORT --from "
-                    + "NAME. If other validators move too, list their new addresses in p2p.known")
+                    + "NAME")
+            Console.note("if other validators move too, list their new addresses in p2p.known")
             Console.note("delete \(file): importing it again could cause double-signing")
         }
 
@@ -166,24 +180,25 @@ extension ValidatorCommand {
             return withExtendedLifetime(copy) { read(blocks(at: copy.path, genesis)) }
         }
 
-        /// Peers may lack the last blocks, as when all validators move together.
-        private func hasBlocks(
-            in home: NodeHome, _ genesis: Genesis, for record: SigningHistory, orLater: Bool
-        ) throws -> Bool {
-            let (isPast, isMissing) = try Self.withBlocks(of: home, genesis) { blocks in
+        /// How a database compares with the imported record. Peers may lack the last blocks, as
+        /// when all validators move together.
+        private struct Reach {
+            let height: Height
+            let isPastLastVote: Bool
+            let lacksBlocks: Bool
+
+            init(_ record: SigningHistory, _ blocks: BlockStore<NodeTables>?, _ genesis: Genesis) {
                 let last = blocks.flatMap { all in all.last.flatMap { all.header(at: $0.height) } }
-                // Before a restart's first block, the record's last votes belong to the old chain.
-                if genesis.continuation != nil, let last, last.height <= genesis.height {
-                    return (false, false)
-                }
                 let head = (epoch: last?.epoch ?? .zero, view: last?.view ?? .zero)
-                return (
-                    record.lastVote.map { head >= $0 } ?? false,
-                    record.lacksFinalizedBlock(after: head, in: blocks)
-                )
+                let isComparable = record.belongs(to: genesis)
+                height = last?.height ?? .genesis
+                isPastLastVote = isComparable && record.lastVote.map { head >= $0 } ?? false
+                lacksBlocks = isComparable && record.lacksFinalizedBlock(after: head, in: blocks)
             }
-            guard isMissing, !orLater else { return isPast }
-            throw CommandError(
+        }
+
+        private var blocksMissing: CommandError {
+            CommandError(
                 "validator.blocks_missing",
                 "the key voted to finalize blocks that neither this home nor \(file) has; nothing "
                     + "was changed",

@@ -137,7 +137,8 @@ struct ResumeOptions: ParsableArguments {
                 }
             }
             Console.note("warning: without another node, the key sits out this epoch")
-            return Result(summary: "the key will vote from the next epoch; with --node, at once")
+            return Result(
+                summary: "the key will vote from the next epoch; with --node, in this one")
         }
     }
 

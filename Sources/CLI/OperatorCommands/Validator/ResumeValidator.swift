@@ -18,9 +18,9 @@ extension ValidatorCommand {
                 Make sure that no other host runs with this key, now or later.
 
                 The command asks another validator's node how far the key can have voted, and \
-                your validator then votes at once. If the chain is stalled, all other validators \
-                must be running. If yours is the only validator, pass the follower with the \
-                highest block.
+                your validator then votes in this epoch. If the chain is stalled, all other \
+                validators must be running. If yours is the only validator, pass the follower \
+                with the highest block.
 
                 Without a node, the validator sits out this epoch, and a chain's only validator \
                 continues from its own data.

@@ -53,7 +53,7 @@ public struct TallyJSON: Codable, Hashable, Sendable {
     /// Absent unless the vote has opened and may get a second call.
     public let secondCall: SecondCallJSON?
     /// Only in a ranked vote. The other fields then describe the leader or, without one, the
-    /// finalist or the option with the most support.
+    /// option with the most support that can still win.
     public let ranked: RankedTallyJSON?
     /// Only in an approval vote. The other fields then count a ballot that approves any option as
     /// a Yes, and `passing` says whether there are winners.

@@ -47,7 +47,8 @@ public enum HealthCause: String, CaseIterable, Sendable {
                 + "not reached its checkpoint either, use the checkpoint that `node status` "
                 + "prints on a trusted node."
         case .peers:
-            "Check that the p2p.listen port is reachable and open in the firewall. If the log "
+            "Check that the p2p.listen port is reachable and open in the firewall. If the "
+                + "validators have moved, list their addresses in p2p.known. If the log "
                 + "reports a different genesis, run: althing doctor --home HOME --node URL"
         case .finality: "Contact the operators of the offline validators."
         case .version, .upgradeUnsupported:

@@ -113,6 +113,23 @@ public struct SigningHistory: CanonicalCodable, Hashable, Sendable {
         }
     }
 
+    /// Whether the key's last votes can be of a chain, and not of the one that it continues.
+    public func belongs(to genesis: Genesis) -> Bool {
+        guard genesis.continuation != nil, let seats = try? genesis.validatorSet() else {
+            return true
+        }
+        let first = Instance.id(
+            of: genesis.chainID, genesis.firstEpoch, base: genesis.summary.hash,
+            validators: seats.hash)
+        return reaches(.zero, in: first)
+    }
+
+    /// Whether the record neither has a view nor knows that it may have lost it.
+    public func ends(before view: View, in instance: Instance) -> Bool {
+        loss == nil && view > resumption?.unknown(in: instance.epoch) ?? .zero
+            && !reaches(view, in: instance.id)
+    }
+
     /// Whether the record has signed or pruned a view of an instance, or a later view.
     public func reaches(_ view: View, in instance: Digest) -> Bool {
         marks.contains { $0.instance == instance && $0.view >= view }

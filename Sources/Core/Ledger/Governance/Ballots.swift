@@ -38,7 +38,7 @@ extension Governance {
         // A new winner from here on could not extend the vote in full; see `latestEnd`.
         let cutoff = vote.hardEnd.lowered(by: 2 * vote.row.confirm)
         if vote.finalists == nil, vote.isPassing, context.block.now > cutoff {
-            vote.fixFinalists(context.block.revision)
+            vote.fixFinalists(vote.approvedOptions + vote.qualifiedOptions, context.block.revision)
         }
 
         let key = StateKey.ballot(old.id, context.sender)

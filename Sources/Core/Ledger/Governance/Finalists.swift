@@ -7,14 +7,12 @@ extension ProposalVote {
     /// Once fixed, the indexes of the only options that can win.
     public var finalists: [UInt8]? { (approval?.finalists ?? ranked?.finalists)?.options }
 
-    /// Lets the vote only confirm or drop what would win now.
-    ///
-    /// - Precondition: the vote is passing, so that it has a finalist.
-    mutating func fixFinalists(_ revision: Revision) {
+    /// - Precondition: there is at least one, as in any vote that is passing.
+    mutating func fixFinalists(_ options: [Int], _ revision: Revision) {
         guard revision.hasFinalists else { return }
-        let leaders = Finalists(ranked?.leader.map { [$0] } ?? winners.map { UInt8($0) })
-        approval?.finalists = leaders
-        ranked?.finalists = leaders
+        let finalists = Finalists(options.map { UInt8($0) })
+        approval?.finalists = finalists
+        ranked?.finalists = finalists
     }
 
     func canWin(_ option: Int) -> Bool { finalists?.contains { $0 == option } ?? true }

@@ -215,7 +215,9 @@ extension Governance {
             vote.end = context.block.now.advanced(by: period)
             // A second vote that ended at once would not be one.
             vote.endsEarly = false
-            vote.fixFinalists(context.block.revision)
+            vote.fixFinalists(
+                (proposal.winner.map { [$0] } ?? proposal.winners).map(Int.init),
+                context.block.revision)
             vote.hardEnd = vote.row.hardEnd(after: vote.end)
             proposal.vote = vote
             proposal.petitions.reopenedFrom = eta

@@ -20,7 +20,7 @@ extension ProposalVote {
     mutating func updateLeader() {
         guard let count = ranked else { return }
         let winners = count.matrix.schulzeWinners(among: qualifiedOptions)
-        let others = finalists?.first.map { [Int($0)] } ?? Array(0..<count.optionCount)
+        let others = (0..<count.optionCount).filter(canWin)
         let contenders = winners.isEmpty ? others : winners
         let best = contenders.reduce(contenders[0]) {
             count.support(for: $1) > count.support(for: $0) ? $1 : $0

@@ -74,11 +74,10 @@ public final class DatabaseCopy {
         }
     }
 
-    /// Keeps the copy under another name, independent of the home.
-    public func move(to target: String) throws {
+    /// Replaces the links in a copy that was moved, so that it no longer needs the home.
+    public static func detach(_ path: String) throws {
         let files = FileManager.default
-        try files.moveItem(atPath: path, toPath: target)
-        for file in try files.contentsOfDirectory(atPath: target).map({ "\(target)/\($0)" }) {
+        for file in try files.contentsOfDirectory(atPath: path).map({ "\(path)/\($0)" }) {
             guard let source = try? files.destinationOfSymbolicLink(atPath: file) else { continue }
             try files.removeItem(atPath: file)
             try files.copyItem(atPath: source, toPath: file)

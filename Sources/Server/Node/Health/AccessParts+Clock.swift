@@ -11,11 +11,15 @@ extension AccessParts {
     /// The gravest problem, because the others follow from it.
     var clockProblem: HealthJSON.Issue? { futureHead ?? clockStep ?? clockOffset }
 
+    var isHeadInFuture: Bool {
+        let head = view.current.head
+        return head.height > .genesis
+            && head.timestamp > clock.now().advanced(by: SteadyClock.stepMillisecondsMax)
+    }
+
     private var futureHead: HealthJSON.Issue? {
+        guard isHeadInFuture else { return nil }
         let (head, now) = (view.current.head, clock.now())
-        guard head.height > .genesis,
-            head.timestamp > now.advanced(by: SteadyClock.stepMillisecondsMax)
-        else { return nil }
         return .init(
             .clock,
             "The latest block's time is in the future. Unless this machine's clock is slow, the "

@@ -122,6 +122,12 @@ final class HealthMonitor: Sendable {
         // Each explains a stall better than a list of the validators that seem to be offline.
         let isStalled = problems.has(.finality) && !problems.has(.halt)
         let causes = [parts.clockProblem, isStalled ? missingBlock : nil].compactMap(\.self)
+        if parts.isHeadInFuture,
+            let index = problems.firstIndex(where: { $0.cause == HealthCause.finality.rawValue })
+        {
+            problems[index] = .init(
+                .finality, problems[index].message, advice: "See the problem `clock`.")
+        }
         problems.insert(contentsOf: causes, at: isStalled ? 0 : problems.count)
         if let height = parts.machinery.haltHeight {
             problems.append(.init(.haltHeight, "The node will stop after block \(height)."))
@@ -131,10 +137,7 @@ final class HealthMonitor: Sendable {
 
     private var missingBlock: HealthJSON.Issue? {
         let current = parts.view.current
-        // Before a restart's first block, the record's last votes belong to the old chain.
-        guard parts.genesis.continuation == nil || current.head.height > parts.genesis.height else {
-            return nil
-        }
+        guard parts.signing.history?.belongs(to: parts.genesis) == true else { return nil }
         let isMissing = parts.signing.history?.lacksFinalizedBlock(
             after: (current.instance.epoch, current.instance.lastView(at: current.head)),
             in: parts.blocks)

@@ -57,9 +57,12 @@ struct OpenedSigning: Sendable {
             keys.begin(chain.instance)
             let key = keys.key(in: chain.instance.id)
             let signer = try Self.open(home.signedVotes, keys)
-            if let key, signer.history.isEmpty, chain.hasVote(by: key) {
+            if let view = key.flatMap({ chain.lastVote(by: $0) }),
+                signer.history.ends(before: view, in: chain.instance)
+            {
+                let state = signer.history.isEmpty ? "it is empty" : "it is an old copy"
                 throw .signerRecordDamaged(
-                    .corrupt(path: home.signedVotes, detail: "it is empty, but the key has voted"))
+                    .corrupt(path: home.signedVotes, detail: "\(state), but the key has voted"))
             }
             if let mark = signer.history.resumption, signer.history.lastVote == nil {
                 // Only a resumption from the node's own data covers a single view.

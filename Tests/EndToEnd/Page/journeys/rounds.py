@@ -208,7 +208,7 @@ class Round(Debate):
         wait_for("the vote", lambda: self.get(f"gov/proposals/{RANKED}")["status"] == "voting")
         self.cli(f"gov vote {RANKED} --rank Oak,Ash,none --from validator1")
         self.skip_to(RANKED, "queued", "Winner")
-        self.reopen(RANKED, "Only the finalist, “Oak”, can still win")
+        self.reopen(RANKED, "To defeat a finalist, choose Reject")
         self.cli(f"gov vote {RANKED} --rank Ash,none,Oak --from validator1")
         self.browser.wait("No option qualifies")
         self.see("ranked-reopened", "Lost")

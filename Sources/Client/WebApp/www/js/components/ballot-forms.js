@@ -60,12 +60,10 @@ function preview({ proposal, weight }, ranks) {
 function finalistsNotice(proposal) {
   const { finalists, ranked } = proposal.tally;
   if (!finalists) return null;
-  const text = ranked
-    ? [
-        ['Only the finalist, ', userText(proposal.options[finalists[0]].label), ', can still win'],
-        ': to defeat it, choose Reject, which ranks None above it.',
-      ]
-    : `Only the finalists can still win: every other ${choiceNoun(proposal)} is marked “Lost”.`;
+  const text = [
+    `Only the finalists can still win: every other ${choiceNoun(proposal)} is marked “Lost”.`,
+    ranked && ' To defeat a finalist, choose Reject, which ranks None above it.',
+  ];
   return note('care', 'alert', text);
 }
 

@@ -108,8 +108,8 @@ function schulzeWinners(matrix, candidates) {
 }
 
 /**
- * Counts as the ledger does. `best` is the leader, or else the finalist, or else the option with
- * most support.
+ * Counts as the ledger does. `best` is the leader, or else the option with most support that can
+ * still win.
  * @param {import('../types.js').Vote} vote
  * @param {bigint[][]} matrix the power that prefers the row to the column
  */
