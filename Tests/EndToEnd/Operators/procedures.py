@@ -7,12 +7,14 @@ import os
 import random
 import shutil
 import signal
+import time
 
 import procedures_duplicates  # noqa: F401 (registers trials)
 import procedures_moves  # noqa: F401 (registers trials)
 from harness.expect import equal, wait_for
 from health_harness import Machine
 from procedures_operator import Operator, SoleOperator, error_code, lacks_finalized_block
+from signer_harness import assert_refused
 from trials import trial
 
 NOBODY = 65534
@@ -261,6 +263,40 @@ def emptied_record(cluster):
     operator.node.kill()
     (operator.node.home / "signer/signed-votes").write_bytes(b"")
     equal(operator.recover(), ["signer.record_damaged"])
+
+
+@trial
+def outdated_record(cluster):
+    operator = essential_validator(cluster)
+    node, record = operator.node, operator.node.home / "signer/signed-votes"
+    node.wait_voting()
+    copy = record.read_bytes()
+    node.wait_voting()
+    node.stop()
+    record.write_bytes(copy)
+    assert_refused(node.attempt("node start"), 6, "it is an old copy")
+    equal(operator.recover(), ["signer.record_damaged"])
+    node.restart()
+    equal(operator.recover(), [])
+
+
+@trial
+def data_moved_while_running(cluster):
+    """RocksDB would write its next tables into a new directory at the old path."""
+    (node,) = cluster.found((100_000,), kind="dev")
+    cluster.start()
+    cluster.assert_safe()
+    data = node.home / "data"
+    moved = data.rename(node.home / "data.old")
+    until = time.monotonic() + 20  # The state tree is written within this time.
+    wait_for("the node to write", lambda: time.monotonic() > until or not node.running)
+    node.stop()
+    assert not (data / "db").exists(), "the node created a second database directory"
+    shutil.rmtree(data, ignore_errors=True)
+    moved.rename(data)
+    node.output("db check")
+    cluster.start()
+    cluster.assert_safe()
 
 
 @trial

@@ -110,6 +110,79 @@ def assert_continues(node, hashes):
 
 
 @trial
+def move_outdated_data(cluster):
+    """The file's data is older than the new home's, and both lack finalized blocks."""
+    old, new = exportable(cluster)
+    outdated = shutil.copytree(old.home / "data", cluster.directory / "outdated")
+    cluster.start(old, new)
+    new.wait_height(old.height())
+    new.stop()
+    old.wait_blocks(5)
+    old.stop()
+    current = (old.home / "data").rename(cluster.directory / "current")
+    outdated.rename(old.home / "data")
+    export = f"validator export moving.key --node-home {old.home} --yes"
+    command, before = f"validator import moving.key --node-home {new.home}", key_files(new)
+    cluster.output(export)
+    assert_refused(cluster.attempt(command), 6, "validator.blocks_missing")
+    equal(key_files(new), before)
+    assert not (new.home / "data/incoming").exists()
+
+    shutil.rmtree(old.home / "data")
+    current.rename(old.home / "data")
+    (cluster.directory / "moving.key").unlink()
+    cluster.output(export)
+    cluster.output(command)
+    assert_continues(new, cluster.hashes)
+
+
+@trial
+def move_archive(cluster):
+    (old,) = cluster.found((100_000,), kind="dev")
+    old.configure({"disk.keep": "archive"})
+    new, pruning = cluster.follower("new"), cluster.follower("pruning")
+    cluster.start(old, pruning)
+    old.stop()
+    cluster.output(f"validator export moving.key --node-home {old.home}")
+    cluster.output(f"validator import moving.key --node-home {new.home}")
+    assert 'keep = "archive"' in (new.home / "althing.toml").read_text()
+    new.configure({"p2p.known": pruning.peer})
+    new.start()
+    pruning.wait_pruned()
+    new.wait_blocks(20)
+    equal(new.get("blocks/1")["height"], 1)
+
+
+@trial
+def move_after_dropped_blocks(cluster):
+    """The record's last votes are of the dropped chain, until the key votes on the restart."""
+    (old,) = cluster.found((100_000,), kind="dev")
+    cluster.start()
+    old.output("snapshot create early.snapshot")
+    old.wait_blocks(40)
+    old.stop()
+    cluster.output("genesis continue early.snapshot --write-to restart.json")
+    (cluster.directory / "restart.json").replace(cluster.genesis)
+    first, second = cluster.follower("first"), cluster.follower("second")
+    for node in old, first, second:
+        node.output("snapshot restore early.snapshot --genesis genesis.json --yes")
+    cluster.output(f"validator export first.key --node-home {old.home} --without-data")
+    cluster.output(f"validator import first.key --node-home {first.home}")
+    first.start().wait_blocks(5)
+    cluster.assert_safe()
+    first.stop()
+
+    export = f"validator export second.key --node-home {first.home} --yes"
+    command = f"validator import second.key --node-home {second.home}"
+    cluster.output(f"{export} --without-data")
+    assert_refused(cluster.attempt(command), 6, "validator.blocks_missing")
+    (cluster.directory / "second.key").unlink()
+    cluster.output(export)
+    cluster.output(command)
+    assert_continues(second, cluster.hashes)
+
+
+@trial
 def interrupted_export(cluster):
     old, new = exportable(cluster)
     file, hashes = cluster.directory / "moving.key", dict(cluster.hashes)
