@@ -152,6 +152,13 @@ def move_archive(cluster):
     new.wait_blocks(20)
     equal(new.get("blocks/1")["height"], 1)
 
+    # A follower that is ahead, but has pruned, takes the archive's data too.
+    new.stop()
+    pruning.stop()
+    cluster.output(f"validator export again.key --node-home {new.home}")
+    cluster.output(f"validator import again.key --node-home {pruning.home}")
+    equal(pruning.start().get("blocks/1")["height"], 1)
+
 
 @trial
 def move_after_dropped_blocks(cluster):
@@ -166,7 +173,11 @@ def move_after_dropped_blocks(cluster):
     first, second = cluster.follower("first"), cluster.follower("second")
     for node in old, first, second:
         node.output("snapshot restore early.snapshot --genesis genesis.json --yes")
-    cluster.output(f"validator export first.key --node-home {old.home} --without-data")
+    # Only the old home's data shows that those votes were dropped.
+    cluster.output(f"validator export bare.key --node-home {old.home} --without-data")
+    refused = cluster.attempt(f"validator import bare.key --node-home {first.home}")
+    assert_refused(refused, 6, "export the old home again, with its data")
+    cluster.output(f"validator export first.key --node-home {old.home} --yes")
     cluster.output(f"validator import first.key --node-home {first.home}")
     first.start().wait_blocks(5)
     cluster.assert_safe()

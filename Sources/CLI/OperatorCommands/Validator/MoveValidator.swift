@@ -130,16 +130,20 @@ extension ValidatorCommand {
                     .isCovered(by: transfer.record)
                 }
             } hasBlocks: {
-                let own = try Self.withBlocks(of: home, genesis) { Reach(record, $0, genesis) }
+                let own = try Self.withBlocks(of: home, genesis) { Reach(record, $0) }
                 guard transfer.hasData || !own.lacksBlocks else { throw blocksMissing }
-                return own.isPastLastVote
+                let needsHistory = transfer.isArchive && own.lowest > genesis.height.advanced(by: 1)
+                return own.isPastLastVote && !needsHistory
             } prefers: { database in
-                let own = try Self.withBlocks(of: home, genesis) { Reach(record, $0, genesis) }
-                let new = Reach(record, Self.blocks(at: database, genesis), genesis)
-                guard !(new.height >= own.height ? new : own).lacksBlocks else {
+                let own = try Self.withBlocks(of: home, genesis) { Reach(record, $0) }
+                let new = Reach(record, Self.blocks(at: database, genesis))
+                let hasHistory = transfer.isArchive && new.lowest < own.lowest && !new.lacksBlocks
+                let isBetter = new.height >= own.height || hasHistory
+                // After a restart, the record's last votes can be for blocks that it dropped.
+                if (isBetter ? new : own).lacksBlocks, genesis.continuation == nil {
                     throw blocksMissing
                 }
-                return new.height >= own.height
+                return isBetter
             }
             if let kept = try home.importValidator(transfer, genesisHash: genesis.hash, checks) {
                 Console.note(
@@ -152,6 +156,9 @@ extension ValidatorCommand {
                     to: "archive"
                 ).save(as: home.configuration)
                 Console.note("set \(DiskSettings.keepKey) to archive, as on the old node")
+                if !transfer.hasData {
+                    Console.note("warning: keep the old home, whose older blocks did not move")
+                }
             }
             Console.write(transfer.publicKey.hex)
             let keys = transfer.publicKeys.map { "the key \($0)" }.joined(separator: " and ")
@@ -184,16 +191,16 @@ extension ValidatorCommand {
         /// when all validators move together.
         private struct Reach {
             let height: Height
+            let lowest: Height
             let isPastLastVote: Bool
             let lacksBlocks: Bool
 
-            init(_ record: SigningHistory, _ blocks: BlockStore<NodeTables>?, _ genesis: Genesis) {
+            init(_ record: SigningHistory, _ blocks: BlockStore<NodeTables>?) {
                 let last = blocks.flatMap { all in all.last.flatMap { all.header(at: $0.height) } }
                 let head = (epoch: last?.epoch ?? .zero, view: last?.view ?? .zero)
-                let isComparable = record.belongs(to: genesis)
-                height = last?.height ?? .genesis
-                isPastLastVote = isComparable && record.lastVote.map { head >= $0 } ?? false
-                lacksBlocks = isComparable && record.lacksFinalizedBlock(after: head, in: blocks)
+                (height, lowest) = (last?.height ?? .genesis, blocks?.lowest ?? Height(.max))
+                isPastLastVote = record.lastVote.map { head >= $0 } ?? false
+                lacksBlocks = record.lacksFinalizedBlock(after: head, in: blocks)
             }
         }
 

@@ -343,7 +343,7 @@ extension Revision {
 }
 
 extension Revision {
-    /// A vote that is reopened, or near its last extensions, only confirms or drops its winners.
+    /// A vote that is reopened, or near its last extensions, is limited to its finalists.
     public var hasFinalists: Bool {
         self >= .seven
     }

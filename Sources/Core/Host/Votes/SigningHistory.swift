@@ -113,20 +113,10 @@ public struct SigningHistory: CanonicalCodable, Hashable, Sendable {
         }
     }
 
-    /// Whether the key's last votes can be of a chain, and not of the one that it continues.
-    public func belongs(to genesis: Genesis) -> Bool {
-        guard genesis.continuation != nil, let seats = try? genesis.validatorSet() else {
-            return true
-        }
-        let first = Instance.id(
-            of: genesis.chainID, genesis.firstEpoch, base: genesis.summary.hash,
-            validators: seats.hash)
-        return reaches(.zero, in: first)
-    }
-
     /// Whether the record neither has a view nor knows that it may have lost it.
     public func ends(before view: View, in instance: Instance) -> Bool {
-        loss == nil && view > resumption?.unknown(in: instance.epoch) ?? .zero
+        let hasNoGap = loss == nil || lastVote(in: instance.id) != nil
+        return hasNoGap && view > resumption?.unknown(in: instance.epoch) ?? .zero
             && !reaches(view, in: instance.id)
     }
 

@@ -137,7 +137,9 @@ final class HealthMonitor: Sendable {
 
     private var missingBlock: HealthJSON.Issue? {
         let current = parts.view.current
-        guard parts.signing.history?.belongs(to: parts.genesis) == true else { return nil }
+        // After a restart, the record's last votes can be for blocks that it dropped.
+        let isInEpoch = parts.signing.history?.lastVote(in: current.instance.id) != nil
+        guard parts.genesis.continuation == nil || isInEpoch else { return nil }
         let isMissing = parts.signing.history?.lacksFinalizedBlock(
             after: (current.instance.epoch, current.instance.lastView(at: current.head)),
             in: parts.blocks)

@@ -62,7 +62,7 @@ struct OpenedSigning: Sendable {
             {
                 let state = signer.history.isEmpty ? "it is empty" : "it is an old copy"
                 throw .signerRecordDamaged(
-                    .corrupt(path: home.signedVotes, detail: "\(state), but the key has voted"))
+                    .io(path: home.signedVotes, detail: "\(state), but the key has voted"))
             }
             if let mark = signer.history.resumption, signer.history.lastVote == nil {
                 // Only a resumption from the node's own data covers a single view.
