@@ -124,22 +124,24 @@ class World:
         self.expect_refusal(node.home, "in use by another process")
         assert not (data / "db/LOCK").exists(), "a refused start created a database"
         self.crew.stop([node])
-        shutil.rmtree(data, ignore_errors=True)  # The first node saves its state tree there.
+        shutil.rmtree(data, ignore_errors=True)  # The first node may write its markers there.
         aside.rename(data)
         node.output("db check")
         node.start()
         self.crew.recover()
 
     def duplicate_key(self, node: Node) -> None:
-        """A disk snapshot starts beside the original. Then the operator keeps only the copy."""
+        """The original votes on after a disk snapshot. Then the operator keeps only the copy."""
         twin = Node(self.cluster, f"twin{next(self.crew.numbers)}")
         node.process.send_signal(signal.SIGSTOP)
         shutil.copytree(node.home, twin.home, symlinks=True)
         node.process.send_signal(signal.SIGCONT)
         addresses = {"p2p.listen": twin.peer, "api.listen": twin.host}
         twin.configure(addresses | {"signer.watchMilliseconds": 10_000})
-        self.expect_refusal(twin.home, "node.keyInUse")
+        # Peers keep one connection for a network key, so beside the original it may hear nothing.
+        node.wait_blocks(12)
         node.kill()
+        self.expect_refusal(twin.home, "node.keyInUse")
         # The original settings have no startup check, so only the home can remember the duplicate.
         shutil.copy(node.home / "althing.toml", twin.home)
         shutil.rmtree(node.home)

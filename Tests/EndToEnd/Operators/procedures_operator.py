@@ -169,7 +169,7 @@ class Operator:
             case "signer.record_missing" | "node.keyInUse":
                 self.resume(advice)
             case "signer.record_damaged":
-                assert "Move the file aside" in advice, advice
+                assert "move the file aside" in advice.lower(), advice
                 (self.node.home / "signer/signed-votes").rename(self.node.home / "damaged-record")
                 self.resume(advice)
             case "checkpoint_missing" | "history_unverified":
