@@ -244,6 +244,8 @@ class Crew:
         if re.search("restore that key|restore a backup from after", text):
             if self.is_in_backup(node, text):
                 yield self.restore_keys
+        if "instead of --node" in text and is_new:
+            yield self.repeat_switch
         if "althing validator resume" in text and self.statuses.keys() - {node}:
             yield self.resume
         # BackupsAndRecovery.md lists resuming without evidence as the last choice.
@@ -425,7 +427,7 @@ class Crew:
         assert result.returncode == 0, self.story("the switch failed", [result.stderr])
         for warning in [] if is_careless else re.findall("warning: .*", result.stderr):
             self.steps.append(f"{node.name} {warning}")
-            if resume := re.search("`althing (validator resume .*?)`", warning):
+            if resume := re.search(r"`\S*althing (validator resume .*?)`", warning):
                 if is_last and node not in self.may_have_voted:
                     self.faults.run(f"{resume[1]} --yes")
                     self.lost_records.discard(node)
